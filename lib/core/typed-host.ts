@@ -35,5 +35,5 @@ export function guessHost(text: string): Endpoint | undefined {
 
 /** A URL or a login may contain a password. */
 export function hidePassword(text: string): string {
-  return text.replace(/^([^/]*)\/\/.*@|\/\/[^/]*@/s, '$1//***@').replace(/^([^/:@]*):(?!\/\/).*@/s, '$1:***@')
+  return text.replace(/^([^/]*)\/\/.*@|\/\/[^/]*@/s, '$1//***@').replace(/^([^/:]*):(?!\/\/).*@/s, '$1:***@')
 }

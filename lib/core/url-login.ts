@@ -4,7 +4,15 @@
  */
 const login: RegExp = /^((?:\w*:)?\/\/|(?!\w*:\/\/))(?:(?!unix:|\[)[^/:]*:(?!(?:\d{1,5}|\$\w+)\/).*|[^/]*)@/s
 
-/** Replaces `USER:PASSWORD@` in a URL. The scheme may be missing. */
-export function replaceLogin(url: string, replacement: string = ''): string {
-  return url.replace(login, (_, scheme: string) => scheme + replacement)
+/** In `app:123/x@shop`, either `app` or `shop` is the host. No user has an address as its name. */
+const portOrPassword: RegExp = /^(?:(?:\w*:)?\/\/)?(?!\[|[\d.]+:)[^/:]*:(?:\d{1,5}|\$\w+)(\/.*)/s
+
+/** A path such as `/@vite/client` or `/users/@me` has no host after its `@`. */
+const beforeHost: RegExp = /[^/]@|@[\w-]*[.:[]/
+
+/** Removes `USER:PASSWORD@` from a URL. The scheme may be missing. Returns undefined if its port may be a part of a password. */
+export function removeLogin(url: string): string | undefined {
+  const bare: string = url.replace(login, '$1')
+  const [, path = ''] = portOrPassword.exec(bare) ?? []
+  return beforeHost.test(path) ? undefined : bare
 }

@@ -1,7 +1,7 @@
 /** Reads the websites of one server block, and the pools that they lead to. */
 
 import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
-import { replaceLogin } from '../../core/url-login.ts'
+import { removeLogin } from '../../core/url-login.ts'
 import {
   type ConfiguredPool,
   choosePages,
@@ -255,7 +255,7 @@ function onlyShowsStatistics(all: readonly Directive[]): boolean {
 /** undefined if the file does not name its servers. */
 function readTarget(target: string, block: Connecting): ConfiguredPool | undefined {
   const [, scheme = '', name = '', rest = ''] =
-    /^(?:(\w+):\/\/)?(unix:[^:]+|[^/$]*)(.*)/s.exec(replaceLogin(target)) ?? []
+    /^(?:(\w+):\/\/)?(unix:[^:]+|[^/$]*)(.*)/s.exec(removeLogin(target) ?? '') ?? []
   const upstream = block.upstreams.get(name)
   const isFixed: boolean = name !== '' && (!rest.startsWith('$') || /^\$\{?(?:request_)?uri\b/.test(rest))
   if (upstream === undefined ? !isFixed : upstream.some(({ words }) => words[0]?.startsWith('balancer_by_')))

@@ -4,7 +4,7 @@
  */
 
 import { shorten } from '../../core/text.ts'
-import { replaceLogin } from '../../core/url-login.ts'
+import { removeLogin } from '../../core/url-login.ts'
 import { httpReasons, phrases, plainWords, shapes, splitList } from './known.ts'
 
 /** Stands for the parts that stay on their host. */
@@ -112,8 +112,9 @@ export function admitCommand(command: string): string {
 
 /** The host of a URL, and its path as far as that consists of short words. Never the login or the query. */
 export function admitUrl(url: string): string {
-  const [, origin = '', rest = ''] =
-    /^((?:[a-z]{1,10}:)?\/\/[\w.:[\]-]*(?=[/?#]|$))?(.*)/s.exec(replaceLogin(url)) ?? []
+  const bare: string | undefined = removeLogin(url)
+  if (bare === undefined) return withheld
+  const [, origin = '', rest = ''] = /^((?:[a-z]{1,10}:)?\/\/[\w.:[\]-]*(?=[/?#]|$))?(.*)/s.exec(bare) ?? []
   const [path = ''] =
     /^(?:\/(?:(?:[a-z][a-z._-]{0,19}\d?|\d{1,3})(?=[/?#;]|$))?)*\??/.exec(rest.slice(0, 200)) ?? []
   return `${origin}${path}${path === rest ? '' : withheld}`

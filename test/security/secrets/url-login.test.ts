@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { parseNginxFile, readNginxConfig } from '../../../lib/balancers/nginx/config.ts'
 import { listNginxSettings } from '../../../lib/balancers/nginx/settings.ts'
 import { hidePassword } from '../../../lib/core/typed-host.ts'
-import { replaceLogin } from '../../../lib/core/url-login.ts'
+import { removeLogin } from '../../../lib/core/url-login.ts'
 import { admitUrl } from '../../../lib/parsers/foreign/admit.ts'
 import { maskSecrets } from '../../../lib/parsers/keepalived/file/secrets.ts'
 import { expectNoLeak } from './plant.ts'
@@ -22,6 +22,24 @@ test.each(['zqj/zqx', '/zqj', '//zqj', 'zqj@zqx', 'zqj@zqx/zqj', 'zqj$zqx', 'zqj
 )
 
 test.each([
+  'app:48151/zqj@shop',
+  'jane.doe:48151/zqj@shop:8080/in',
+  'app:48151/@shop.example.com',
+  'app:48151/zqj@zqx/zqj@[2001:db8::1]',
+  'app:$zqx/zqj@shop',
+  'jane@corp:48151/zqj@shop',
+])('a password that begins like a port is hidden: %s', login => {
+  const url = `http://${login}`
+  const file = parseNginxFile(`http { server { listen 80; location / { proxy_pass "${url}"; } } }`) ?? []
+  const { entrances, pools } = readNginxConfig(file)
+  const shown = [entrances, [...pools], listNginxSettings(file), admitUrl(url), admitUrl(`//${login}`)]
+  const typed = [hidePassword(url), hidePassword(login), maskSecrets(`path ${url}`)]
+  expect(JSON.stringify([shown, typed])).not.toMatch(/48151|zq[jx]/)
+})
+
+test.each([
+  'http://192.0.2.11:8080/logo@2x.png',
+  'http://shop/logo@2x.png',
   'http://shop/@vite',
   'http://shop:8080/@vite',
   'http://shop:$port/@vite',
@@ -29,4 +47,4 @@ test.each([
   'http://unix:/run/app@1.sock:/',
   'unix:/run/app@1.sock',
   '/users/@me',
-])('%s has no login', url => expect(replaceLogin(url)).toBe(url))
+])('%s has no login', url => expect(removeLogin(url)).toBe(url))

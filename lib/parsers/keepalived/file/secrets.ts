@@ -25,7 +25,7 @@ const beforeSecrets: readonly RegExp[] = [
   // A variable of the environment before the program.
   /[ \t"'][A-Z][A-Z\d_]{1,40}=/,
   // The query of a URL, and a password in it.
-  /\/[^ \t/?;]*[?;]|\b(?:token|secret)\/|:\/\/[^ \t/:@]*:(?=[^ \t]+@)/,
+  /\/[^ \t/?;]*[?;]|\b(?:token|secret)\/|:\/\/[^ \t/:]*:(?=[^ \t]+@)/,
   // A definition or a list can provide any of them.
   /(?<![^ \t{#!])\$\w+[ \t]*=[ \t]*|~LST[ \t]*\([^,()]*,/,
 ]
