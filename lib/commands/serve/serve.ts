@@ -60,10 +60,13 @@ export async function runServe(
   return options.status ? present(await askStatus(options.folder)) : serve(options, signal, registry)
 }
 
+/** After that, only the next serve ends a pause. */
+const guardMs: number = 120_000
+
 /** The guard of a pause knows the socket and the earlier settings of Nagios. ExecStopPost of the unit knows neither. */
 async function resume(path = findQuerySocket(), settings?: string): Promise<void> {
   if (path === undefined) return
-  await (settings === undefined ? endForgottenPause(path, openLog()) : resumeNagios(path, settings, 120))
+  await (settings === undefined ? endForgottenPause(path, openLog()) : resumeNagios(path, settings, guardMs))
 }
 
 async function serve(options: ServeOptions, signal: AbortSignal, registry: Loaders): Promise<Result> {

@@ -1,12 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'
+import { longestGoodbyeMs, pauseNagios } from '../../../lib/commands/serve/nagios/pause.ts'
 import { startBusyNagios } from '../../integration/monitoring-systems/busy-nagios.ts'
 import { startServe } from '../../integration/monitoring-systems/serve.ts'
 import { soak } from '../../integration/soak/play.ts'
+import { runBinary } from '../../support/binary.ts'
 import { need } from '../../support/need.ts'
 import { startTcp } from '../../support/tcp-server.ts'
 import { until } from '../../support/until.ts'
-import { ask, expectResults } from './real-nagios.ts'
+import { ask, expectResults, socketOf } from './real-nagios.ts'
 
 need(
   'nagios4',
@@ -37,6 +39,34 @@ need(
     await expectResults(nagios, Array(20).fill(/^0 VIP SERVICE OK/))
     expect(nagios.log()).not.toContain('choked')
     expect(serve.printed()).not.toContain('just as we left')
+  })
+
+  test('stops in time although Nagios never answers, and leaves it without a pause', async () => {
+    await using nagios = await startBusyNagios({ commands: ['/bin/true'], interval: 600 })
+    await using serve = await startServe({ nagios })
+    process.kill(nagios.pid(), 'SIGSTOP')
+    const ended = serve.end('SIGTERM')
+    const hasEnded = await Promise.race([
+      ended.then(() => true),
+      sleep(longestGoodbyeMs, false, { ref: false }),
+    ])
+    process.kill(nagios.pid(), 'SIGCONT')
+    await ended
+    expect(hasEnded).toBe(true)
+    expect(await ask(nagios, 'core loadctl')).not.toContain('jobs_limit=0;')
+  })
+
+  test('does not end the long pause of another process, which knows the earlier settings', async () => {
+    await using nagios = await startBusyNagios({ commands: ['/bin/true'], interval: 600 })
+    await ask(nagios, 'core loadctl jobs_min=7;jobs_limit=77;enabled=1')
+    const pause = await pauseNagios(socketOf(nagios), performance.now() + 60_000)
+    const forgotten = runBinary('lvs-checks', ['serve', '--resume', socketOf(nagios)])
+    await (await pauseNagios(socketOf(nagios), performance.now() + 25_000))[Symbol.asyncDispose]()
+    const meanwhile = await ask(nagios, 'core loadctl')
+    await pause[Symbol.asyncDispose]()
+    expect((await forgotten).exitCode).toBe(0)
+    expect(meanwhile).toContain('jobs_limit=0;')
+    expect(await ask(nagios, 'core loadctl')).toMatch(/jobs_min=7;.*jobs_limit=77;.*options=1;/)
   })
 
   test('keeps its registration open for a Nagios that gets no processor', async () => {

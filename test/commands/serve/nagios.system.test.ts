@@ -98,7 +98,7 @@ need(
     const pauseAndDie = `import { pauseNagios } from '${import.meta.dirname}/../../../lib/commands/serve/nagios/pause.ts'
       import { ownWords } from '${import.meta.dirname}/../../../lib/commands/serve/self.ts'
       ownWords.splice(0, 2, process.argv[2])
-      await pauseNagios(process.argv[1])
+      await pauseNagios(process.argv[1], performance.now() + 60_000)
       process.kill(process.pid, 'SIGKILL')`
     const die = (guard: string) =>
       once(

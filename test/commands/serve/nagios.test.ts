@@ -1,13 +1,25 @@
-import { mkdirSync } from 'node:fs'
+import { mkdirSync, readFileSync } from 'node:fs'
 import { createServer, type Socket } from 'node:net'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import { longestGoodbyeMs } from '../../../lib/commands/serve/nagios/pause.ts'
+import { busyMs } from '../../../lib/commands/serve/nagios/query-socket.ts'
 import { startServe } from '../../integration/monitoring-systems/serve.ts'
 import { runBinary } from '../../support/binary.ts'
 import { makeFolder } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 
 describe('lvs-checks serve', () => {
+  test('gets enough time from systemd to finish a registration, and to leave Nagios', () => {
+    const unit = readFileSync(
+      new URL('../../../packaging/systemd/lvs-checks@.service', import.meta.url),
+      'utf8',
+    )
+    expect(Number(/^TimeoutStopSec=(\d+)$/m.exec(unit)?.[1]) * 1000).toBeGreaterThan(
+      busyMs + longestGoodbyeMs,
+    )
+  })
+
   test('reports a folder that cannot be made', async () => {
     expect(await runBinary('lvs-checks', ['serve', '--folder', '/proc/lvs-checks'])).toMatchObject({
       exitCode: 3,

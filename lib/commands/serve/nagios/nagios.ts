@@ -14,7 +14,7 @@ import { ownWords, runAfterDeath } from '../self.ts'
 import { Jobs } from './jobs.ts'
 import { Link, type RunJob } from './link.ts'
 import { Journal } from './open-jobs.ts'
-import { endForgottenPause, pauseNagios } from './pause.ts'
+import { confirmMs, endForgottenPause, pauseNagios } from './pause.ts'
 import { askNagios, busyMs, connectToNagios, findQuerySocket } from './query-socket.ts'
 
 /**
@@ -152,18 +152,18 @@ const quickMs = 300
  * @param path the socket of the query handler
  */
 async function leaveNagios(links: readonly Link[], path: string, log: Log): Promise<void> {
+  const began: number = performance.now()
   const close = () => Promise.all(links.map(link => link.close()))
   // Naemon gives the open jobs to its own workers.
   if (!links.some(link => link.isOpen) || (await askNagios(path, 'command help'))?.includes('naemon')) {
     await close()
     return
   }
-  const end = performance.now() + patienceMs
   const hasNoJobFor = (ms: number) => () => links.every(link => link.waitingMs <= ms)
   const haveHadTime = (): boolean => !links.some(link => link.hasJobWithin(patienceMs))
   for (;;) {
-    const hasTime = await waitUntil(hasNoJobFor(quickMs), end)
-    await using _ = await pauseNagios(path)
+    const hasTime = await waitUntil(hasNoJobFor(quickMs), began + patienceMs)
+    await using _ = await pauseNagios(path, began + confirmMs)
     // Slow checks may always overlap, as in an outage. To interrupt one during an alarm would send two mails.
     if (!hasTime) await waitUntil(haveHadTime, performance.now() + patienceMs)
     else if (!(await waitUntil(hasNoJobFor(0), performance.now() + quickMs))) continue

@@ -27,15 +27,20 @@ export function findQuerySocket(): string | undefined {
   return sockets.find(existsSync) ?? sockets[0]
 }
 
-/**
- * A busy Nagios may answer late, and would then send jobs to a worker that has left. So a registration and a pause wait this
- * long. systemd kills us after 90 s.
- */
+/** A busy Nagios may answer late, and would then send jobs to a worker that has left. So a registration and a pause wait this long. */
 export const busyMs: number = 30_000
 
+/** Each other question waits this long. */
+export const answerMs: number = 5_000
+
 /** Asks the query handler one question. Returns undefined if it does not answer. */
-export async function askNagios(path: string, question: string, ms = 5_000): Promise<string | undefined> {
-  const signal = AbortSignal.timeout(ms)
+export async function askNagios(
+  path: string,
+  question: string,
+  ms: number = answerMs,
+): Promise<string | undefined> {
+  if (ms <= 0) return undefined
+  const signal = AbortSignal.timeout(Math.ceil(ms))
   try {
     const socket = addAbortSignal(signal, await connectToNagios(path, signal))
     for await (const answer of socket.end(`#${question}\0`)) return String(answer)
