@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { describeSelf } from '../../lib/cluster/agent/describe/describe-self.ts'
 import { findOwnCalls } from '../../lib/cluster/agent/own-calls.ts'
 import { assessStart, changeDirector } from '../../lib/cluster/predict/assess.ts'
+import { predictStop } from '../../lib/cluster/predict/planned-work.ts'
 import { stateOf } from '../../lib/cluster/predict/prediction.ts'
 import { readSite } from '../../lib/cluster/site/file/read-site.ts'
 import { listServices } from '../../lib/cluster/site/plan/layout.ts'
@@ -231,6 +232,20 @@ describe('what-if, with a table that an unknown program fills', () => {
     )
   })
 
+  test('only calls a tested failover safe if the table has no open connection', () => {
+    const withConnections = (open: number) => {
+      const services = [{ key: 'TCP 192.0.2.10:80', open: [open, 0] }]
+      const views = look.views.map(view => ({ ...view, kernel: view.kernel && { ...view.kernel, services } }))
+      return new Views({ ...look, views, failoverTested: ['192.0.2.10'] })
+    }
+    const [idle, busy] = [withConnections(0), withConnections(2)]
+    expect(stateOf(predictStop(idle.cluster, 'lvs1'))).toBe('OK')
+    expect(stateOf(predictStop(busy.cluster, 'lvs1'))).toBe('WARNING')
+    expect(stateOf(predictStop(busy.cluster, 'lvs2'))).toBe('OK')
+    const broken = Object.fromEntries(busy.failures.map(each => [each.condition, each.broken]))
+    expect(broken).toMatchObject({ 'lvs1 dies': undefined, 'lvs2 dies': 0, '192.0.2.21 dies': undefined })
+  })
+
   test('cannot tell whether a standby without keepalived fills its empty table', () => {
     const views = look.views.map(each => (each.host === 'lvs2' ? { ...each, table: [] } : each))
     const sources = look.sources?.map(each => ({
@@ -240,6 +255,18 @@ describe('what-if, with a table that an unknown program fills', () => {
     expect(predict({ views }, 'lvs1 dies')).toEqual(['CRITICAL'])
     expect(predict({ views, sources }, 'lvs1 dies')).toEqual(['UNKNOWN'])
   })
+})
+
+test('a dead server of a rules file keeps its clients, but that is only advice', () => {
+  const look = openLook(readRecording('shapes/rules-file/healthy').looks.ssh ?? '')
+  const predict = (snapshot: Snapshot) =>
+    new Views(snapshot).failures.find(({ question }) => question.host === '198.51.100.21')
+  expect(predict(look)).toMatchObject({
+    concerns: [{ state: 'CRITICAL', isByDesign: true }],
+    unseen: [{ reason: 'the prediction assumes that none does' }],
+  })
+  const views = look.views.map(each => ({ ...each, table: undefined }))
+  expect(predict({ ...look, views })?.concerns.map(({ state }) => state)).not.toContain('CRITICAL')
 })
 
 test('the entries of kube-proxy stay out of the cluster', async () => {

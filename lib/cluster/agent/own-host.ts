@@ -126,6 +126,7 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
           context,
         ),
         advertFilter: await findAdvertFilter(director, checked),
+        igmpSenders: await findIgmpSenders(director),
         services: services && (await addConnections(services, context)),
         programs:
           programs.length === 0
@@ -189,6 +190,12 @@ async function findAdvertFilter(
   const { options } =
     checked.find(({ facts }) => (facts as DirectorFacts | undefined)?.local === director) ?? {}
   return (await import('./advert-filter.ts')).describeAdvertFilter(director, options as DirectorOptions)
+}
+
+async function findIgmpSenders(director: LocalFacts | undefined): Promise<string[] | undefined> {
+  if (!director?.expected.ok || !director.expected.value.instances.some(each => each.usesVmacForAdverts))
+    return undefined
+  return (await import('./vmac-igmp.ts')).listIgmpSenders(director)
 }
 
 function listReadiness(checked: readonly Checked[]): View['services'] {

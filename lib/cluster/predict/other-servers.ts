@@ -1,11 +1,12 @@
 /** The simulation only knows keepalived. For the virtual servers of a rules file or of another program, the checks see only the table. */
 
-import { fix, look } from '../../core/action.ts'
+import { elsewhere, fix, look } from '../../core/action.ts'
+import type { Gap } from '../../core/gap.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Director, Service } from '../model/parts.ts'
 import type { Concern } from '../model/problem.ts'
 import type { Subject } from './services/subjects.ts'
-import { aboutServices, cannotPredict, nameServices } from './words.ts'
+import { aboutServices, cannotPredict, makeGap, nameServices } from './words.ts'
 
 export function hasKeepalived(director: Director | undefined): boolean {
   return director?.description?.withoutKeepalived === undefined
@@ -17,6 +18,39 @@ export function listOtherServices({ services }: Cluster, { addresses }: Subject)
     ({ origin, isUnused, servers }) =>
       origin !== undefined && !isUnused && servers.some(({ address }) => addresses.includes(address)),
   )
+}
+
+/** Whether a dead server keeps its clients. A rules file rarely has a program beside it, so the prediction assumes none. */
+export function judgeRemoval(cluster: Cluster, subject: Subject): { concerns: Concern[]; unseen: Gap[] } {
+  const { name, addresses } = subject
+  const sendsClients = ({ isActive, table }: Director, key: string): boolean =>
+    isActive &&
+    table
+      .or(undefined)
+      ?.get(key)
+      ?.servers.some(([address, , , weight]) => addresses.includes(address) && weight > 0) === true
+  const services: Service[] = listOtherServices(cluster, subject).filter(
+    ({ key, origin }) => origin === 'rules file' && cluster.directors.some(each => sendsClients(each, key)),
+  )
+  if (services.length === 0) return { concerns: doubtRemoval(cluster, subject, false), unseen: [] }
+  const concern: Concern = {
+    rule: 'failure-would-go-unnoticed',
+    state: 'CRITICAL',
+    text: `clients of ${nameServices(services.map(({ key }) => ({ key })))} are still sent to ${name}, where they get no answer`,
+    because: 'a rules file has no health checks',
+    actions: [
+      elsewhere(
+        fix('Move these virtual servers to keepalived.conf, and give each real server a health check'),
+      ),
+    ],
+    about: aboutServices(services, undefined, addresses),
+    isByDesign: true,
+  }
+  const assumption: Gap = makeGap(
+    'whether a program removes dead real servers of the rules file',
+    'the prediction assumes that none does',
+  )
+  return { concerns: [concern], unseen: [assumption] }
 }
 
 /** @param isStop the admin stops the server on purpose, and it does not die */

@@ -39,6 +39,7 @@ export type ConcernId =
   | 'vip-changes-instance'
   | 'vip-removed-first'
   | 'vip-would-be-removed'
+  | 'vmac-would-move'
 
 /** Why a prediction has a concern. The pager stores these ids, so they must not change. */
 export type ReasonId =

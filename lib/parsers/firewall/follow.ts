@@ -20,6 +20,12 @@ export function follow(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet)
   return last?.how === 'dropped' && ends.some(({ stop }) => stop.how === 'redirected') ? undefined : last
 }
 
+/** False only if the packet passes whatever the unknown conditions are. */
+export function mayStop(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet): boolean {
+  const { ends, hasGivenUp } = new Walk(ruleset, hooks, packet)
+  return ends.length > 0 || hasGivenUp
+}
+
 /** The first rule that may change an address or a port of the packet. */
 export function findTranslation(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet): Stop | undefined {
   return new Walk(ruleset, hooks, packet).ends.find(({ stop }) => stop.how !== 'dropped')?.stop

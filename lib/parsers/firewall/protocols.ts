@@ -1,6 +1,7 @@
 /** Other names and the numbers of protocols, as /etc/protocols and nft show them. */
 const names: Readonly<Record<string, string>> = {
   '1': 'icmp',
+  '2': 'igmp',
   '4': 'ipencap',
   ipv4: 'ipencap',
   '6': 'tcp',

@@ -1,4 +1,4 @@
-import type { DescribedModel, DescribedVirtualServer } from './configuration.ts'
+import type { DescribedModel } from './configuration.ts'
 
 /** The same virtual server in the files of two directors. */
 export interface TwinMarks {
@@ -7,40 +7,55 @@ export interface TwinMarks {
   readonly peer: number
 }
 
+interface Marked {
+  readonly family: 4 | 6
+  readonly mark: number
+  readonly addresses: string
+  /** With the ports. */
+  readonly servers: string
+  /** As with DR and TUN, the real servers get the port that the client has chosen. */
+  readonly keepsPort: boolean
+}
+
 /**
  * A firewall mark never leaves its host, so two directors may give the same clients different marks. Directors that are real
  * servers too often do. Two marks are twins if each file has only one of them, and both lead to the same real servers.
  */
 export function findTwinMarks(own: DescribedModel, peer: DescribedModel): TwinMarks[] {
   const [here, there] = [listMarks(own), listMarks(peer)]
-  const selectSurplus = (some: typeof here, others: typeof here) =>
-    some.flatMap(each =>
-      others.some(({ family, mark }) => family === each.family && mark === each.mark) ? [] : each,
-    )
-  const free = Map.groupBy(selectSurplus(there, here), ({ servers }) => servers)
-  return selectSurplus(here, there).flatMap(({ family, mark, servers }) => {
-    const twin = free.get(servers)?.shift()
-    return twin === undefined ? [] : { family, own: mark, peer: twin.mark }
-  })
-}
-
-function listMarks({ virtualServers }: DescribedModel) {
-  return virtualServers.flatMap(block =>
-    block.targets.flatMap(target =>
-      target.kind === 'fwmark'
-        ? {
-            family: target.family,
-            mark: target.fwmark,
-            servers: `${target.family} ${describeServers(block)}`,
-          }
-        : [],
-    ),
+  const selectSurplus = (some: readonly Marked[], others: readonly Marked[]): Marked[] =>
+    some.filter(each => !others.some(({ family, mark }) => family === each.family && mark === each.mark))
+  const free = Map.groupBy(selectSurplus(there, here), ({ addresses }) => addresses)
+  return [...Map.groupBy(selectSurplus(here, there), ({ addresses }) => addresses)].flatMap(
+    ([addresses, same]) => pairUp(same, free.get(addresses) ?? []),
   )
 }
 
-function describeServers({ realServers }: DescribedVirtualServer): string {
-  return realServers
-    .map(({ address, port }) => `${address} ${port}`)
-    .toSorted()
-    .join()
+/** All of these marks lead to the same addresses. */
+function pairUp(here: readonly Marked[], there: readonly Marked[]): TwinMarks[] {
+  // If only one file has NAT, only that one has ports.
+  const ignoresPorts: boolean =
+    here.length === 1 && there.length === 1 && [...here, ...there].some(({ keepsPort }) => keepsPort)
+  const keyOf = ({ servers }: Marked): string => (ignoresPorts ? '' : servers)
+  const free = Map.groupBy(there, keyOf)
+  return here.flatMap(each => {
+    const twin: Marked | undefined = free.get(keyOf(each))?.shift()
+    return twin === undefined ? [] : { family: each.family, own: each.mark, peer: twin.mark }
+  })
+}
+
+function listMarks({ virtualServers }: DescribedModel): Marked[] {
+  return virtualServers.flatMap(({ targets, realServers }) =>
+    targets.flatMap((target): Marked | [] => {
+      if (target.kind !== 'fwmark') return []
+      const { family, fwmark: mark } = target
+      return {
+        family,
+        mark,
+        addresses: `${family} ${realServers.map(({ address }) => address).toSorted()}`,
+        servers: `${realServers.map(({ address, port }) => `${address} ${port}`).toSorted()}`,
+        keepsPort: realServers.every(({ port }) => !port),
+      }
+    }),
+  )
 }

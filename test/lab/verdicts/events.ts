@@ -33,6 +33,14 @@ const trackers: Readonly<Record<string, string>> = {
   vs_pxcw_12: "sed -i '1a case $1 in *vi_pxcw_12) exit 1; esac' /etc/keepalived/check_pxc.sh",
 }
 
+/** The seconds until keepalived has noticed the failure of a script. */
+function timeToFail(config: string, script: string): number {
+  const [block = ''] = new RegExp(`vrrp_script ${script} [^}]*`).exec(config) ?? []
+  const read = (keyword: string): number =>
+    Number(new RegExp(`^\\s*${keyword} (\\d+)`, 'm').exec(block)?.[1] ?? 1)
+  return read('interval') * read('fall')
+}
+
 export function listFailures({ shape, active, standby, servers }: Site): Events {
   const events: Record<string, Event> = {}
   const directors: string[] = listHosts(shape, 'director')
@@ -56,7 +64,10 @@ export function listFailures({ shape, active, standby, servers }: Site): Events 
       add(`${link.device} of ${name} fails`, `:${link.device}`, unplug([link]))
     for (const [script, command] of Object.entries(trackers))
       if (config.includes(`vrrp_script ${script}`))
-        add(`${script} of ${name} fails`, `:${script}`, { [name]: command })
+        add(`${script} of ${name} fails`, `:${script}`, [
+          { [name]: command },
+          () => pause(timeToFail(config, script)),
+        ])
   }
   return events
 }

@@ -7,6 +7,7 @@ import type { Gap } from '../../../core/gap.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
 import { joinWords } from '../../../core/text.ts'
 import { contains, spanOf } from '../../../parsers/firewall/span.ts'
+import type { VipCourse } from '../../../simulation/vrrp/course.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Concern } from '../../model/problem.ts'
 import { aboutServices, makeGap, nameServices, setOnDirectors } from '../words.ts'
@@ -97,6 +98,29 @@ function findObstacle(
     because: `DR cannot pass the router between ${host} and the real server`,
     actions: [elsewhere(fix('Use TUN, or connect the real server to a network of the directors'))],
   }
+}
+
+const igmpReports: string = 'net.ipv4.igmp_link_local_mcast_reports'
+
+/** A switch sends the frames for a virtual MAC to the port that has used it last. The next advert of the holder corrects that. */
+export function judgeVirtualMacs(host: string, courses: readonly VipCourse[], cluster: Cluster): Concern[] {
+  const { igmpSenders = [] } = cluster.findDirector(host) ?? {}
+  const vips: string[] = courses.flatMap(({ instance, vips, after }) =>
+    igmpSenders.includes(instance) && after.length > 0 && !after.includes(host) ? vips : [],
+  )
+  if (vips.length === 0) return []
+  if (cluster.settings.list(host, 'sysctl').some(({ name, value }) => name === igmpReports && value === '0'))
+    return []
+  return [
+    {
+      rule: 'vmac-would-move',
+      state: 'WARNING',
+      text: `clients of ${joinWords(vips, 3)} lose packets until the next advert`,
+      because: `${host} then sends IGMP with the virtual MAC, so switches send their packets there. Its packet filter lacks keepalived's rule against that`,
+      actions: setOnDirectors([[igmpReports, 0]]),
+      about: { host, vips },
+    },
+  ]
 }
 
 /** The agent only follows the packets of the loaded services through the filter. */

@@ -19,7 +19,7 @@ import { listChanges } from './changes.ts'
 import { judgeScripts, listDoubts, listGaps } from './gaps.ts'
 import type { Reload } from './health.ts'
 import { judgeEdits, judgeMistakes, judgeRejection } from './judge-file.ts'
-import { judgeNewAddresses, judgeNewMethods, listUntriedPorts } from './judge-network.ts'
+import { judgeNewAddresses, judgeNewMethods, judgeVirtualMacs, listUntriedPorts } from './judge-network.ts'
 import { judgeNewServers } from './judge-new-servers.ts'
 import { hasClients, judgeServices, listCourses, type Setting, settle } from './judge-services.ts'
 import { isStopped, listHeld } from './pending.ts'
@@ -92,6 +92,7 @@ function playLoad(reload: Reload, cluster: Cluster): Played {
       ...present.map(each => judgeRepair(each, setting, cluster)),
       ...judgeServices(setting),
       ...judgeNewAddresses(setting, cluster),
+      ...judgeVirtualMacs(host, played.vips, cluster),
       ...judgeEdits(reload),
       ...judgeScripts(reload, cluster),
     ],

@@ -10,7 +10,7 @@ import {
   type Pool,
   type Server,
 } from '../../../balancers/tree.ts'
-import { groupAlike } from '../../../core/group-alike.ts'
+import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
 import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Placed } from '../../../simulation/ipvs/holders.ts'
 import { loseServer } from '../../../simulation/ipvs/lose-server.ts'
@@ -22,8 +22,13 @@ import { findWebsites, isPartOf, listMemberships, type Membership, type Subject 
 
 /** The virtual servers of a subject whose director has the clients. If several directors may have them, the first is the busiest. */
 export function listActivePlaces(cluster: Cluster, subject: Subject): Placed[] {
+  return groupActivePlaces(cluster, subject).map(([busiest]) => busiest)
+}
+
+/** Without VRRP, several directors have clients of the same virtual server. */
+function groupActivePlaces(cluster: Cluster, subject: Subject): NonEmpty<Placed>[] {
   const active: Placed[] = listPlaces(cluster, subject).filter(({ isActive }) => isActive)
-  return groupAlike(active, ({ pool }) => pool.key).map(([busiest]) => busiest)
+  return groupAlike(active, ({ pool }) => pool.key)
 }
 
 /** The simulation knows the schedulers, quorums and connections of IPVS. For any other balancer, the tree is enough. */
@@ -32,7 +37,7 @@ export function loseSubject(cluster: Cluster, subject: Subject): ServiceCourse[]
   const memberships: Membership[] = listMemberships(cluster, subject).filter(
     ({ pool }) => !cluster.unusedPools.includes(pool.name),
   )
-  const simulated = listActivePlaces(cluster, subject).map(place => {
+  const play = (place: Placed): ServiceCourse => {
     const course: ServiceCourse = loseServer(
       place,
       new Set(subject.addresses),
@@ -42,6 +47,12 @@ export function loseSubject(cluster: Cluster, subject: Subject): ServiceCourse[]
       ({ tree, pool }) => tree.director === course.director && pool.services.includes(course.key),
     )
     return own === undefined ? course : awaitLeader(course, own.pool, isGone)
+  }
+  const simulated = groupActivePlaces(cluster, subject).map(([busiest, ...rest]): ServiceCourse => {
+    const first: ServiceCourse = play(busiest)
+    const all: ServiceCourse[] = [first, ...rest.map(play)]
+    const worst: ServiceCourse = all.find(({ outcome }) => outcome !== 'served') ?? first
+    return { ...worst, broken: addUpKnown(all.map(({ broken }) => broken)) }
   })
   const others = memberships.flatMap(each =>
     each.tree.balancer.proxy ? playPool(each, isGone, cluster) : [],

@@ -10,7 +10,7 @@ import type { Service } from '../../model/parts.ts'
 import type { Concern } from '../../model/problem.ts'
 import { blame, findBrokenSync } from '../broken.ts'
 import { findSimulated, type Move } from '../moves.ts'
-import { addUp, type Prediction } from '../prediction.ts'
+import { addUp, countBroken, type Prediction } from '../prediction.ts'
 import { aboutServices, cannotPredict, setOnDirectors } from '../words.ts'
 import { judgeGroups } from './outcomes.ts'
 import { listPrograms } from './places.ts'
@@ -137,26 +137,44 @@ function adviseYoung(courses: readonly ServiceCourse[]): Concern[] {
   }))
 }
 
-/** Connections to a program on a director, such as HAProxy, end when their VIP leaves. Nothing copies them. */
-export function judgeCutConnections(
-  moves: readonly Move[],
-  cluster: Cluster,
-  isPlanned: boolean,
-): Pick<Prediction, 'broken' | 'notes' | 'concerns'> {
+type Cut = Pick<Prediction, 'broken' | 'notes' | 'concerns'>
+
+/** The VIPs that leave each director. */
+type Leaving = readonly (readonly [host: string, vips: ReadonlySet<string>])[]
+
+/** The connections that the simulation of keepalived does not cover. */
+export function judgeCutConnections(moves: readonly Move[], cluster: Cluster, isPlanned: boolean): Cut {
   const left = moves.flatMap(({ before, after, vips }) =>
     before.flatMap(host => (after.includes(host) ? [] : vips.map(vip => ({ host, vip })))),
   )
-  const cut = [...Map.groupBy(left, ({ host }) => host)].flatMap(([host, own]) => {
+  if (left.length > 0 && cluster.services.length === 0) return { concerns: [], notes: [] }
+  const leaving: Leaving = [...Map.groupBy(left, ({ host }) => host)].map(([host, own]) => [
+    host,
+    new Set(own.map(({ vip }) => vip)),
+  ])
+  const cuts: Cut[] = [judgePrograms, judgeOtherTables].map(judge => judge(leaving, cluster, isPlanned))
+  return {
+    broken: countBroken(cuts),
+    concerns: cuts.flatMap(({ concerns }) => concerns),
+    notes: cuts.flatMap(({ notes }) => notes),
+  }
+}
+
+function nameAll(services: readonly Service[]): string {
+  return joinWords(services.map(nameService), 3)
+}
+
+/** Connections to a program on a director, such as HAProxy, end when their VIP leaves. Nothing copies them. */
+function judgePrograms(leaving: Leaving, cluster: Cluster, isPlanned: boolean): Cut {
+  const cut = leaving.flatMap(([host, vips]) => {
     const { sockets = [] } = cluster.findDirector(host) ?? {}
-    return listPrograms(cluster, new Set(own.map(({ vip }) => vip))).map(service => {
+    return listPrograms(cluster, vips).map(service => {
       const seen = sockets.find(({ key }) => key === service.key)
       // It has only got the VIP earlier in this prediction.
       return { ...service, host, connections: seen?.isHeld === false ? 0 : seen?.connections }
     })
   })
-  const nameAll = (some: readonly Service[]): string => joinWords(some.map(nameService), 3)
   const uncounted = cut.filter(({ connections }) => connections === undefined)
-  if (left.length > 0 && cluster.services.length === 0) return { concerns: [], notes: [] }
   if (uncounted.length > 0)
     return { concerns: [], notes: [`all open connections to ${nameAll(uncounted)} break`] }
   const used = cut.filter(({ connections }) => connections !== 0)
@@ -172,4 +190,27 @@ export function judgeCutConnections(
     values: { broken },
   } as const
   return { broken, concerns: [concern], notes: [] }
+}
+
+/** If keepalived does not fill the table, its file does not show a sync daemon either. */
+function judgeOtherTables(leaving: Leaving, { services, situation }: Cluster, isPlanned: boolean): Cut {
+  const others: Service[] = services.filter(({ origin, isUnused }) => origin !== undefined && !isUnused)
+  const used = leaving.flatMap(([host, vips]) => {
+    const loads = findSimulated(situation, host)?.kernel?.services
+    const busy = new Set(loads?.flatMap(({ key, open }) => (open.some(each => each > 0) ? key : [])))
+    const isIdle = (key: string): boolean => loads !== undefined && !busy.has(key)
+    return others.flatMap(each => (vips.has(each.vip ?? '') && !isIdle(each.key) ? { ...each, host } : []))
+  })
+  if (used[0] === undefined) return { broken: 0, concerns: [], notes: [] }
+  const text: string = `open connections to ${nameAll(used)} may break`
+  if (!isPlanned) return { concerns: [], notes: [text] }
+  const concern: Concern = {
+    rule: 'connections-would-break',
+    state: 'WARNING',
+    text,
+    because: `keepalived does not fill the table of ${used[0].host}, so the checks do not know whether a sync daemon copies them`,
+    actions: [elsewhere(fix('Choose a quiet time'))],
+    about: { services: used.map(({ key }) => key) },
+  }
+  return { concerns: [concern], notes: [] }
 }

@@ -9,7 +9,7 @@ import type { Placed } from '../../../simulation/ipvs/holders.ts'
 import { isForNames } from '../../../simulation/ipvs/pool.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Concern } from '../../model/problem.ts'
-import { doubtRemoval } from '../other-servers.ts'
+import { doubtRemoval, judgeRemoval } from '../other-servers.ts'
 import { countBroken, makePrediction, type Prediction, type Question } from '../prediction.ts'
 import { judgeSuccessors, listUnseenSuccessors } from '../replicas.ts'
 import { aboutServices, checkDrift, formatSeconds, makeGap, nameServices, setOnDirectors } from '../words.ts'
@@ -33,22 +33,22 @@ export function predictServerFailure(cluster: Cluster, host: Subject): Predictio
   const first: Placed[] = listActivePlaces(cluster, host)
   const services: ServiceCourse[] = loseSubject(cluster, host)
   const question: Question = { kind: 'fail', host: host.name }
-  const doubts: Concern[] = doubtRemoval(cluster, host, false)
+  const { concerns: ofOthers, unseen } = judgeRemoval(cluster, host)
   return makePrediction(question, {
     outcome:
-      services.length === 0 && doubts.length > 0
+      services.length === 0 && ofOthers.length > 0
         ? 'no known health check notices it'
         : describeLoss(services, host, cluster),
     concerns: [
-      ...doubts,
+      ...ofOthers,
       ...judgeOutcomes(cluster, services, host.name),
       ...judgeSuccessors(services, host, cluster),
       ...judgeFlows(services, host.name),
       ...judgeTables(cluster, first),
     ],
     services,
-    broken: cluster.isFilesOnly ? undefined : countBroken(services),
-    unseen: [...listAbridged(first), ...listUnseenSuccessors(services, host, cluster)],
+    broken: cluster.isFilesOnly || ofOthers.length > 0 ? undefined : countBroken(services),
+    unseen: [...unseen, ...listAbridged(first), ...listUnseenSuccessors(services, host, cluster)],
   })
 }
 

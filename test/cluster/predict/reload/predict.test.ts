@@ -441,3 +441,13 @@ describe('new health checks', () => {
     expect(JSON.stringify(predictions)).not.toContain('hunter22')
   })
 })
+
+test('a vmac that sends IGMP only harms clients at the reload of a standby', async () => {
+  const change = add('global', 'router_id new')
+  const scene = { loaded: add('instance', 'use_vmac'), igmpSenders: ['WEB'] }
+  const listRules = async (...words: Parameters<typeof predict>) =>
+    (await predict(...words)).flatMap(({ concerns }) => concerns.map(({ rule }) => rule))
+  expect(await listRules({ d2: change }, scene)).toEqual(['vmac-would-move'])
+  expect(await listRules({ d1: change }, scene)).toEqual([])
+  expect(await listRules({ d2: change }, { ...scene, igmpSenders: undefined })).toEqual([])
+})

@@ -92,6 +92,7 @@ export interface Scene {
   /** The connections in the table have ended. */
   readonly isIdle?: boolean
   readonly settings?: View['settings']
+  readonly igmpSenders?: View['igmpSenders']
   readonly version?: string
   readonly reports?: readonly Report[]
   /** Of d2: what its description has, and how its files on the disk differ from the loaded ones. */
@@ -160,6 +161,7 @@ export async function predict(
       instances: [{ name: 'WEB', role, held, notHeld }],
       table,
       settings: scene.settings,
+      igmpSenders: scene.igmpSenders,
       kernel: { settings: {}, services, sample },
     }
   })

@@ -1,0 +1,28 @@
+/** At each reload, a vmac joins the group of VRRP again. keepalived adds a rule that stops these reports of IGMP, but only at its start. */
+
+import type { LocalFacts } from '../../checks/lvs-director/facts.ts'
+import { betweenDirectors, out } from '../../checks/lvs-director/packet-filter/packets-to-follow.ts'
+import { familyOf } from '../../core/address.ts'
+import { mayStop } from '../../parsers/firewall/follow.ts'
+
+const report = {
+  ...betweenDirectors,
+  family: 4,
+  protocol: 'igmp',
+  address: '224.0.0.22',
+  place: 'multicast',
+} as const
+
+/** The instances whose reports certainly pass the packet filter. undefined if there are none. */
+export function listIgmpSenders({ expected, packetFilter }: LocalFacts): string[] | undefined {
+  const { firewall = 'not asked' } = packetFilter ?? {}
+  if (!expected.ok || firewall === 'not asked' || !firewall.ok || firewall.value.gap !== undefined)
+    return undefined
+  const senders = expected.value.instances.filter(
+    ({ usesVmacForAdverts, group = '', ownInterface = '' }) =>
+      usesVmacForAdverts &&
+      familyOf(group) === 4 &&
+      !mayStop(firewall.value.ruleset, out, { ...report, out: [ownInterface] }),
+  )
+  return senders.length === 0 ? undefined : senders.map(({ name }) => name)
+}

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest'
+import { stateOf } from '../../../../lib/cluster/predict/prediction.ts'
+import type { Snapshot } from '../../../../lib/cluster/wire/look.ts'
+import { openLook } from '../../../lab/runner/look-files.ts'
+import { readRecording } from '../../../lab/runner/recordings.ts'
+import { Views } from '../../agreement/views.ts'
+import { replaceKey } from '../../laws/support/snapshots.ts'
+
+const look = openLook(readRecording('shapes/active-directors/healthy').looks.ssh ?? '')
+const predict = (snapshot: Snapshot) =>
+  new Views(snapshot).failures.find(({ question }) => question.host === '192.0.2.22')
+
+test('the death of a real server breaks its connections on all active directors', () => {
+  const views = look.views.map(view => {
+    const open = view.host === 'lvs1' ? [3, 3] : [1, 1]
+    return {
+      ...view,
+      kernel: view.kernel && { ...view.kernel, services: [{ key: 'TCP 198.51.100.10:80', open }] },
+    }
+  })
+  expect(predict({ ...look, views })?.broken).toBe(4)
+})
+
+test.each([0, 1])('it is not safe if only director %i lacks health checks', at => {
+  const sources = look.sources?.map((each, number) =>
+    number === at ? replaceKey(each, 'checkers', () => []) : each,
+  )
+  const verdicts = [look, { ...look, sources }].map(predict).map(each => each && stateOf(each))
+  expect(verdicts).toEqual(['OK', 'CRITICAL'])
+})
