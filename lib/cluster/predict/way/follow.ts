@@ -43,6 +43,8 @@ export interface Ways {
 
 const unknown: Hop = { is: 'unknown' }
 const no: Hop = { is: 'no' }
+/** Clients feel this already. It may be mild, so it must not hide a doubt about the event. */
+const stillHurt: Hop = { is: 'no' }
 /** A request through the VIP has passed each hop. */
 const open: Way['hops'] = { holder: yes, address: yes, filter: yes, service: yes, server: yes }
 /** Nothing is known behind a holder that is unknown or absent. */
@@ -105,7 +107,7 @@ export function followClients(cluster: Cluster, aftermath?: Aftermath): Ways {
       address: decide('address', address, isStillHurt ? yes : checkSources('address', visit)),
       filter: decide('filter', checkDrop(visit), isStillHurt ? yes : checkFilter(visit), network),
       service: decide('service', isStillHurt ? yes : checkService(visit, course)),
-      server: decide('server', checkMethod(visit), isStillHurt ? no : checkServer(visit, course)),
+      server: decide('server', checkMethod(visit), isStillHurt ? stillHurt : checkServer(visit, course)),
     }
   }
 
@@ -123,7 +125,8 @@ export function followClients(cluster: Cluster, aftermath?: Aftermath): Ways {
 
 /** The hop at which a way ends: the first no, or else the first unknown. undefined if each is a yes. */
 export function findEnd({ hops }: Way): HopName | undefined {
-  return hopNames.find(each => hops[each].is === 'no') ?? hopNames.find(each => hops[each].is !== 'yes')
+  const isFinal = (hop: Hop): boolean => hop.is === 'no' && hop !== stillHurt
+  return hopNames.find(each => isFinal(hops[each])) ?? hopNames.find(each => hops[each].is !== 'yes')
 }
 
 type Objections = Partial<Record<HopName, readonly Concern[]>>

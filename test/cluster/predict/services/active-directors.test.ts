@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest'
+import { predictStop } from '../../../../lib/cluster/predict/planned-work.ts'
 import { stateOf } from '../../../../lib/cluster/predict/prediction.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/look.ts'
 import { openLook } from '../../../lab/runner/look-files.ts'
 import { readRecording } from '../../../lab/runner/recordings.ts'
 import { Views } from '../../agreement/views.ts'
-import { replaceKey } from '../../laws/support/snapshots.ts'
+import { addProblem, makeProblem, replaceKey } from '../../laws/support/snapshots.ts'
 
 const look = openLook(readRecording('shapes/active-directors/healthy').looks.ssh ?? '')
 const predict = (snapshot: Snapshot) =>
@@ -27,4 +28,13 @@ test.each([0, 1])('it is not safe if only director %i lacks health checks', at =
   )
   const verdicts = [look, { ...look, sources }].map(predict).map(each => each && stateOf(each))
   expect(verdicts).toEqual(['OK', 'CRITICAL'])
+})
+
+test('mild trouble of the clients does not hide that the router may keep a stopped director', () => {
+  const report = look.reports.find(({ host, check }) => host === 'lvs2' && check === 'check_lvs_director')
+  const slow = makeProblem('slow-link', 'WARNING', 'eth0 sends at most 200 kbit/s', { clients: 'some fail' })
+  const { concerns } = predictStop(new Views(addProblem(look, report ?? expect.fail(), slow)).cluster, 'lvs1')
+  expect(concerns.map(({ values }) => values?.reason)).toEqual(
+    expect.arrayContaining(['slow-link', 'unmanaged']),
+  )
 })
