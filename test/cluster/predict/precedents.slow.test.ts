@@ -18,7 +18,8 @@ const cases = [
     other: '--stop lvs1',
     leave: ['lab', 'ip link set dev lan-lvs1 down'],
     comeBack: ['lab', 'ip link set dev lan-lvs1 up'],
-    change: 'iptables -t nat -F POSTROUTING',
+    // A rule on the path of the clients would be a doubt by itself.
+    change: 'iptables -A INPUT -p tcp --dport 9 -j DROP',
     section: 'packet filter',
   },
   {
