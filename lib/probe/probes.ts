@@ -97,6 +97,8 @@ export interface Probes {
   noteDistrust?(problem: Failure): void
   /** Runs a line of the shell as root on another host, with the login of the administrator. Only `lvs-checks setup` adds this. */
   runAsAdmin?(address: string, line: string, deadline: Deadline): Promise<CommandOutcome>
+  /** Runs ssh like `command`, but on a connection that stays open. Its last word is the remote command. Only serve adds this. */
+  runKeptSsh?(argv: readonly string[], deadline: Deadline): Promise<CommandOutcome>
   /** Checks that run together get the same result for a moment. share.ts adds this. */
   share?<T>(name: string, read: () => Promise<T>): Promise<T>
   /**

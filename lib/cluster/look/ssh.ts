@@ -15,6 +15,8 @@ import { addCredentials, type Jump, listJumps, locateFailure, writeProxyCommand 
 export interface Login {
   /** It uses the files of `lvs-checks ssh-setup`. */
   readonly isSetUp: boolean
+  /** serve may keep its connection. The setup can only end those of its own key. */
+  readonly mayKeep: boolean
   /** The key of the site file, if this user cannot read it. */
   readonly unreadKey: string | undefined
   /** Options for ssh, each as after its -o. */
@@ -75,11 +77,13 @@ export async function chooseLogin(
       settings: [...(await addCredentials(jump, credentials, probes, deadline)), ...unattended],
     })),
   )
-  return { isSetUp, unreadKey, jumps, settings: settings.filter(each => each !== false) }
+  // A kept connection would outlive its proxy, and hide the messages of a jump host.
+  const mayKeep: boolean = isSetUp && !site.ssh.options.some(each => /^\s*(?:Control|Proxy)/i.test(each))
+  return { isSetUp, mayKeep, unreadKey, jumps, settings: settings.filter(each => each !== false) }
 }
 
 /**
- * Runs ssh, and again if a busy server has dropped the connection or greets late.
+ * Runs ssh, and again if the server has dropped the connection or greets late. Only the first try uses a kept connection.
  * @param listWords those after the options of the login
  */
 export async function logIn(
@@ -89,9 +93,12 @@ export async function logIn(
   deadline: Deadline,
 ): Promise<CommandOutcome> {
   let [connect, drops] = [connectSeconds.first, 0]
-  for (;;) {
+  for (let isKept = login.mayKeep; ; isKept = false) {
     const options: string[] = listOptions(login, connect, drops > 0)
-    const start = () => probes.command('ssh', ['-T', ...options, ...listWords()], deadline)
+    const start = (): Promise<CommandOutcome> => {
+      const argv: string[] = ['-T', ...options, ...listWords()]
+      return (isKept && probes.runKeptSsh?.(argv, deadline)) || probes.command('ssh', argv, deadline)
+    }
     const run: CommandOutcome = await (login.jumps.length === 0 ? start() : startInTurn(start))
     if (!run.ok || run.value.exitCode !== 255) return run
     const { message } = locateFailure(run.value.stderr, login.jumps)
@@ -146,7 +153,7 @@ export function isDropped(message: string): boolean {
 }
 
 function mayBeDropped(message: string): boolean {
-  return message.trim() === '' || /^Connection (?:closed|reset) by /m.test(message)
+  return message.trim() === '' || /^Connection (?:to \S+ )?(?:closed|reset) by /m.test(message)
 }
 
 /**

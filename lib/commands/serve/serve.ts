@@ -1,5 +1,6 @@
 import { once } from 'node:events'
 import { existsSync, mkdirSync } from 'node:fs'
+import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isMainThread } from 'node:worker_threads'
 import type { Loaders } from '../../cluster/agent/run-check.ts'
@@ -81,10 +82,12 @@ async function serve(options: ServeOptions, signal: AbortSignal, registry: Loade
     if (!existsSync(options.folder)) mkdirSync(options.folder)
     await using _ = await offerStatus(options.folder, describe)
     log.event(`lvs-checks serve ${version} has started`)
+    await runner.connections.open(join(options.folder, 'ssh'))
     fronts.push(serveIcinga(options, runner, log), serveNagios(options.nagios, options.folder, runner, log))
     reportToSystemd(() => spell(describe().text))
     log.event(await Promise.race([stopped, waitForUpgrade()]))
     await Promise.all(fronts.map(front => front.stop()))
+    await runner.connections.close()
     log.event(`stopped: ${describe().text}`)
     return ended
   } catch (error) {

@@ -16,7 +16,10 @@ import type { Runner } from './runner/runner.ts'
 const socketIn = (folder: string) => join(folder, 'status')
 
 /** What this process does. It contains no command lines, so everybody may see it. */
-export function describeWork({ turns, threads, counts }: Runner, fronts: readonly Front[]): Finding {
+export function describeWork(
+  { turns, threads, connections, counts }: Runner,
+  fronts: readonly Front[],
+): Finding {
   const { user, system } = process.cpuUsage()
   const [cpuSeconds, memory] = [(user + system) / 1e6, process.memoryUsage.rss()]
   const [running, waiting] = [turns.running + threads.turns.running, turns.waiting + threads.turns.waiting]
@@ -45,6 +48,9 @@ export function describeWork({ turns, threads, counts }: Runner, fronts: readonl
         'OK',
         `${now}, ${Math.round(memory / 1e6)} MB of memory, ${cpuSeconds.toFixed(1)} s of CPU so far`,
       ),
+      ...(connections.count === 0
+        ? []
+        : [state('OK', `it keeps ${count(connections.count, 'ssh connection')}`)]),
       ...lost
         .filter(([number]) => number > 0)
         .map(([number, what]) => state('advice', `${count(number, 'check')} ${what}`, { actions: readLog })),

@@ -83,6 +83,8 @@ ${sshdFunctions}
     step="remove the old key from ~$user/.ssh/authorized_keys"
     keys=$(list_keys)
     ! printf '%s\n' "$keys" | grep -qF "$old" || edit_keys "$old"
+    # The administrator may have removed the key by hand.
+    end_connections
     read_sshd
     for file in $(list_key_files); do
       step="remove the old key from $file. Do that by hand"

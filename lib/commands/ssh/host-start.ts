@@ -12,11 +12,24 @@ export const hostStart: string = String.raw`  set -e; umask 022
   list_keys() { as_user '[ ! -e ~/.ssh/authorized_keys ] || cat ~/.ssh/authorized_keys'; }
   # find_keys KEYS: prints the lines with one of these keys.
   find_keys() { [ -n "$1" ] && list_keys | grep '^[^#]' | grep -F "$1"; }
+  # list_processes PATTERN: those of the user whose command line matches.
+  list_processes() {
+    for pid in $(grep -ls "^Uid:.$(id -u "$user")[^0-9]" /proc/[0-9]*/status | cut -d / -f 3); do
+      ! grep -qsaE "$1" "/proc/$pid/cmdline" || echo "$pid"
+    done
+  }
+  # sshd only reads the keys at a login, so an open connection would keep its rights. A running check gets time to finish.
+  end_connections() {
+    for second in 1 2 3 4 5; do [ -n "$(list_processes ssh-command)" ] || break; sleep 1; done
+    # Then this script runs in one of them.
+    [ "$SUDO_USER" = "$user" ] || kill $(list_processes '^sshd(-session)?: ') 2>/dev/null || true
+  }
   # edit_keys KEYS [LINES]: replaces the lines with these keys, in one step.
   edit_keys() {
     echo "+ $step" >&2
     printf '%s\n' "$2" | as_user 'cd; mkdir -p .ssh; cd .ssh; touch authorized_keys; trap "rm -f authorized_keys.new" EXIT
       { grep -vF "$0" authorized_keys || test $? = 1; sed "/^$/d"; } >authorized_keys.new; mv authorized_keys.new authorized_keys' "$1"
+    end_connections
   }
   sudoers=/etc/sudoers.d/lvs-checks-$user
 

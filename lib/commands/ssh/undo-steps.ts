@@ -108,6 +108,7 @@ ${leftovers}
   remove_caches() { run find /var/tmp -maxdepth 1 -name 'lvs-checks-*' -uid "$uid" -exec rm -r {} +; }
   remove_user() {
     [ ! -e "/var/lib/systemd/linger/$user" ] || run loginctl disable-linger "$user"
+    end_connections
     loginctl terminate-user "$user" 2>/dev/null || true
     # userdel refuses while a check still runs.
     for second in $(seq 60); do grep -qs "^Uid:.$uid[^0-9]" /proc/[0-9]*/status || break; sleep 1; done

@@ -23,7 +23,9 @@ import {
 import type { Log } from '../log.ts'
 import { Recent } from '../recent.ts'
 import { type Order, withVariables } from './order.ts'
+import { SshConnections } from './ssh-connections.ts'
 import { Standstill } from './standstill.ts'
+import { makeMainOffer } from './thread.ts'
 import { Overrun, type StartThread, Threads, threadMegabytes } from './threads.ts'
 import { rememberFiles } from './unchanged-files.ts'
 
@@ -41,6 +43,7 @@ const threadStartMs = 30_000
 export class Runner {
   readonly turns: Turns
   readonly threads: Threads
+  readonly connections: SshConnections
   /** Checks that have ended; of those, the ones that had no turn in time, and the ones that cost a thread. */
   readonly counts = { done: 0, crowdedOut: 0, broken: 0 }
   readonly #registry: Loaders
@@ -53,7 +56,8 @@ export class Runner {
     this.#registry = registry
     this.#log = log
     this.turns = new Turns(limits.checks)
-    this.threads = new Threads(limits.threads, startThread)
+    this.connections = new SshConnections(log)
+    this.threads = new Threads(limits.threads, startThread, makeMainOffer(this.connections))
   }
 
   get names(): string[] {

@@ -3,20 +3,29 @@ import type { Loaders } from '../../../cluster/agent/run-check.ts'
 import { collectInThread } from '../../../probe/force-gc.ts'
 import type { PingRequest } from '../../../probe/net/ping.ts'
 import type { Probes } from '../../../probe/probes.ts'
+import type { CommandOutcome } from '../../../probe/programs/command.ts'
 import type { Signal } from '../../../probe/signal.ts'
 import { world } from '../../../runtime/real-probes.ts'
 import { type Result, run } from '../../../runtime/run.ts'
 import { openChannel } from './channel.ts'
 import { type Limit, toDeadline, toLimit } from './limit.ts'
 import { type Variables, withVariables } from './order.ts'
+import type { SshConnections } from './ssh-connections.ts'
 import { rememberFiles } from './unchanged-files.ts'
 
 /** The main thread is responsible for all programs. Those of a thread that was ended would remain as zombies. */
-export const mainOffer = {
-  command: (signal: Signal, program: string, argv: readonly string[], limit: Limit) =>
-    world.command(program, argv, toDeadline(limit, signal)),
-  ping: (signal: Signal, request: PingRequest, limit: Limit) =>
-    world.ping(request, toDeadline(limit, signal)),
+export type MainOffer = {
+  command(signal: Signal, program: string, argv: readonly string[], limit: Limit): Promise<CommandOutcome>
+  keptSsh(signal: Signal, argv: readonly string[], limit: Limit): Promise<CommandOutcome>
+  ping(signal: Signal, request: PingRequest, limit: Limit): ReturnType<Probes['ping']>
+}
+
+export function makeMainOffer(connections: SshConnections): MainOffer {
+  return {
+    command: (signal, program, argv, limit) => world.command(program, argv, toDeadline(limit, signal)),
+    keptSsh: (signal, argv, limit) => connections.run(argv, toDeadline(limit, signal)),
+    ping: (signal, request, limit) => world.ping(request, toDeadline(limit, signal)),
+  }
 }
 
 export type ThreadOffer = {
@@ -36,11 +45,12 @@ export function serveThread(registry: Loaders): void {
     },
     match: (_, ...asked) => world.match(...asked),
   }
-  const main = openChannel<typeof mainOffer>(parentPort, offer)
+  const main = openChannel<MainOffer>(parentPort, offer)
   const probes = rememberFiles({
     ...world,
     command: (program, argv, deadline) =>
       main.call('command', deadline.signal, program, argv, toLimit(deadline)),
+    runKeptSsh: (argv, deadline) => main.call('keptSsh', deadline.signal, argv, toLimit(deadline)),
     ping: (request, deadline) => main.call('ping', deadline.signal, request, toLimit(deadline)),
   })
 }

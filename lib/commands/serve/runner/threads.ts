@@ -1,7 +1,7 @@
 import type { Worker, WorkerOptions } from 'node:worker_threads'
 import { Turns } from '../../../probe/turns.ts'
 import { type Channel, openChannel } from './channel.ts'
-import { mainOffer, type ThreadOffer } from './thread.ts'
+import type { MainOffer, ThreadOffer } from './thread.ts'
 
 /** Starts a thread that calls serveThread(). */
 export type StartThread = (options: WorkerOptions) => Worker
@@ -28,11 +28,13 @@ export class Overrun extends Error {}
 export class Threads {
   readonly turns: Turns
   readonly #start: StartThread
+  readonly #offer: MainOffer
   readonly #idle = new Set<Thread>()
 
-  constructor(most: number, start: StartThread) {
+  constructor(most: number, start: StartThread, offer: MainOffer) {
     this.turns = new Turns(most)
     this.#start = start
+    this.#offer = offer
   }
 
   get started(): number {
@@ -67,7 +69,7 @@ export class Threads {
     const worker = this.#start({
       resourceLimits: { maxOldGenerationSizeMb: threadMegabytes, maxYoungGenerationSizeMb: 6 },
     })
-    const thread: Thread = { worker, channel: openChannel(worker, mainOffer) }
+    const thread: Thread = { worker, channel: openChannel(worker, this.#offer) }
     const end = (error: unknown) => {
       this.#idle.delete(thread)
       thread.channel.close(error)

@@ -21,6 +21,7 @@
     dest: "{{ lvs_checks_agent_account.home }}/.ssh/authorized_keys"
     owner: "{{ lvs_checks_agent_user }}"
     mode: "0600"
+  notify: End the open connections of the agent
 
 - name: Find out whether logind runs
   ansible.builtin.stat:
