@@ -45,7 +45,7 @@ With --footprint:
   --only NAME      only this variant and the idle hosts; repeatable:
                    ${allVariants.slice(1).join(', ')}
   --minutes N      the length of the window, 10 by default; that of many clusters is at most 2
-  --release FILE   the built program of release 0.11.0; by default, the first run builds it from git
+  --release FILE   the built program of release 0.12.0; by default, the first run builds it from git
 `
 const script = (name: string) => fileURLToPath(new URL(`bench/${name}`, import.meta.url))
 

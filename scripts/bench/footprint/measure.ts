@@ -3,13 +3,13 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { BootedHost } from '../../../test/support/hosts/systemd.ts'
 import { Hosts, settleAll } from './hosts.ts'
 import { icinga } from './icinga.ts'
+import { sampleMemory } from './memory.ts'
 import { askServe, listDisturbances, type MonitoringSystem, startServe } from './monitoring.ts'
 import { nagios } from './nagios.ts'
 import { makeReleaseLayer } from './release.ts'
 import type { Footprint, Footprints } from './report.ts'
-import { pause } from './schedule.ts'
 import { followHandbook, followSetup } from './setups.ts'
-import { manyClusters, setups, type Variant } from './variants.ts'
+import { countClusters, manyClusters, setups, type Variant } from './variants.ts'
 
 export interface FootprintOrder {
   readonly variants: readonly Variant[]
@@ -32,16 +32,14 @@ export async function measureFootprint({ variants, minutes, release }: Footprint
   const running = new Map<Variant, Hosts>()
   const start = async (added: readonly Variant[]): Promise<void> => {
     say(`setting up: ${added.join(', ')}`)
-    const own = new Map(
-      added.map(each => [each, stack.use(new Hosts(each === 'clusters' ? manyClusters : 1))]),
-    )
+    const own = new Map(added.map(each => [each, stack.use(new Hosts(countClusters(each)))]))
     for (const [variant, hosts] of own) running.set(variant, hosts)
     await forEach(own, (variant, hosts) => setUp(variant, hosts, layer))
     say('starting the checks')
     await forEach(own, (variant, { monitor }) =>
       variant === 'idle' ? undefined : systemOf(variant).startChecks(monitor),
     )
-    await sleep(settleMs + 1000 * (added.includes('clusters') ? manyClusters * pause.clusters : 0))
+    await sleep(added.includes('clusters') ? 2 * settleMs : settleMs)
   }
 
   const single: Variant[] = variants.filter(variant => variant !== 'clusters')
@@ -49,8 +47,8 @@ export async function measureFootprint({ variants, minutes, release }: Footprint
   const alone = single.length > 0 ? await measureWindow(running, minutes) : {}
   if (!variants.includes('clusters')) return { alone, loaded: {} }
 
-  // Many clusters load the machine, so they get a window of their own. One cluster runs beside them, for comparison.
-  const together: readonly Variant[] = ['idle', 'today', 'clusters']
+  // Many clusters load the machine, so they get a window of their own. Two clusters run beside them, for comparison.
+  const together: readonly Variant[] = ['idle', 'two-clusters', 'clusters']
   await forEach(running, (variant, hosts) =>
     together.includes(variant) ? undefined : hosts[Symbol.asyncDispose]().then(() => running.delete(variant)),
   )
@@ -82,7 +80,9 @@ export async function setUp(variant: Variant, hosts: Hosts, releaseLayer?: strin
   await hosts.boot(system.debian, checks === 'release' ? releaseLayer : undefined)
   if (checks === 'none') return
   await system.install(hosts.monitor)
-  await (checks === 'plugins in C' ? followHandbook(hosts) : followSetup(hosts, system))
+  await (checks.startsWith('plugins in C')
+    ? followHandbook(hosts, checks.endsWith('shared'))
+    : followSetup(hosts, system))
   await system.prepare?.(hosts.monitor)
   if (hasServe) await startServe(hosts.monitor)
 }
@@ -95,7 +95,7 @@ async function measureWindow(
   const all: BootedHost[] = [...running.values()].flatMap(({ monitor, directors }) => [monitor, ...directors])
   const readCpu = () => new Map(all.map(host => [host, host.readCpuSeconds()]))
   const [from, before] = [Date.now() / 1000, readCpu()]
-  await sleep(minutes * 60_000)
+  const memory: ReadonlyMap<BootedHost, number> = await sampleMemory(all, minutes * 60_000)
   const [to, after] = [Date.now() / 1000, readCpu()]
 
   const disturbances = await forEach(running, async (variant, { monitor }) => {
@@ -115,9 +115,18 @@ async function measureWindow(
     const costs = directors.map(async host => {
       const lines: string[] = await readJournal(host, from, to)
       const logins: string[] = lines.filter(line => line.includes('"Accepted publickey '))
-      return { logins: perHour(logins.length), lines: perHour(lines.length), cpuSeconds: cpuOf(host) }
+      return {
+        logins: perHour(logins.length),
+        lines: perHour(lines.length),
+        cpuSeconds: cpuOf(host),
+        megabytes: memory.get(host) ?? 0,
+      }
     })
-    const footprint: Footprint = { directors: await Promise.all(costs), monitorCpuSeconds: cpuOf(monitor) }
+    const footprint: Footprint = {
+      directors: await Promise.all(costs),
+      monitorCpuSeconds: cpuOf(monitor),
+      monitorMegabytes: memory.get(monitor) ?? 0,
+    }
     return [variant, footprint] as const
   })
   return Object.fromEntries(entries.filter(each => each !== undefined))

@@ -5,7 +5,7 @@ import { promisify } from 'node:util'
 import { root } from '../../build/bundle.ts'
 
 /** The targets compare with this release. */
-export const release = { version: '0.11.0', commit: 'aeb2916e' } as const
+export const release = { version: '0.12.0', commit: 'aaa410be' } as const
 
 const run = promisify(execFile)
 const cache: string = join(root, 'node_modules/.cache/footprint', release.version)

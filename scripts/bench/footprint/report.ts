@@ -1,25 +1,27 @@
 import { renderTable } from '../report.ts'
-import { allVariants, manyClusters, setups, type Variant } from './variants.ts'
+import { allVariants, countClusters, setups, type Variant } from './variants.ts'
 
-/** All figures are for one hour. */
+/** The memory is the mean of the window. All other figures are for one hour. */
 export interface Footprint {
   /** The master and the standby. */
   readonly directors: readonly DirectorCost[]
   readonly monitorCpuSeconds: number
+  readonly monitorMegabytes: number
 }
 
 interface DirectorCost {
   readonly logins: number
   readonly lines: number
   readonly cpuSeconds: number
+  readonly megabytes: number
 }
 
 type Window = Readonly<Partial<Record<Variant, Footprint>>>
 
 export interface Footprints {
-  /** The variants with one cluster. */
+  /** The variants with one or two clusters. */
   readonly alone: Window
-  /** The window of the many clusters, with one cluster and the idle hosts beside them. */
+  /** The window of the many clusters, with two clusters and the idle hosts beside them. */
   readonly loaded: Window
 }
 
@@ -31,7 +33,7 @@ export function renderFootprint({ alone, loaded }: Footprints): string {
   const rows: string[][] = [
     ...allVariants.flatMap(variant => renderRow(setups[variant].title, variant, alone)),
     ...renderRow(setups.clusters.title, 'clusters', loaded),
-    ...renderRow('one cluster, at the same time', 'today', loaded),
+    ...renderRow('each of 2 clusters, at the same time', 'two-clusters', loaded),
   ]
   const head: string[] = [
     'setup',
@@ -39,6 +41,8 @@ export function renderFootprint({ alone, loaded }: Footprints): string {
     'lines in the journal',
     'CPU seconds',
     'monitoring host: CPU seconds',
+    'MB',
+    'monitoring host: MB',
   ]
   const targets: string[][] = listTargets(alone, loaded)
   const judged: string[] = renderTable(['what', 'target', 'whole hosts', 'without the idle cost'], targets)
@@ -49,14 +53,16 @@ export function renderFootprint({ alone, loaded }: Footprints): string {
 function readCost(window: Window, variant: Variant, isNet: boolean): Footprint | undefined {
   const [own, idle] = [window[variant], isNet ? window.idle : undefined]
   if (own === undefined) return undefined
-  const clusters: number = variant === 'clusters' ? manyClusters : 1
+  const clusters: number = countClusters(variant)
   return {
-    directors: own.directors.map(({ logins, lines, cpuSeconds }, at) => ({
+    directors: own.directors.map(({ logins, lines, cpuSeconds, megabytes }, at) => ({
       logins,
       lines: lines - (idle?.directors[at]?.lines ?? 0),
       cpuSeconds: cpuSeconds - (idle?.directors[at]?.cpuSeconds ?? 0),
+      megabytes: megabytes - (idle?.directors[at]?.megabytes ?? 0),
     })),
     monitorCpuSeconds: (own.monitorCpuSeconds - (idle?.monitorCpuSeconds ?? 0)) / clusters,
+    monitorMegabytes: (own.monitorMegabytes - (idle?.monitorMegabytes ?? 0)) / clusters,
   }
 }
 
@@ -69,7 +75,8 @@ function renderRow(title: string, variant: Variant, window: Window): string[][] 
     variant === 'idle' || show(read(whole)) === show(read(net))
       ? show(read(whole))
       : `${show(read(whole))} (${show(read(net))})`
-  return [[title, ...[ofDirectors('logins'), ...measures.map(([, read]) => read)].map(cell)]]
+  const memory: Measure[1][] = [ofDirectors('megabytes'), ({ monitorMegabytes }) => [monitorMegabytes]]
+  return [[title, ...[ofDirectors('logins'), ...measures.map(([, read]) => read), ...memory].map(cell)]]
 }
 
 function ofDirectors(key: keyof DirectorCost): (cost: Footprint) => number[] {
@@ -85,6 +92,11 @@ const measures: readonly Measure[] = [lines, directorCpu, monitorCpu]
 
 /** The cost of the first is divided by that of the second. */
 type Rivals = readonly [Variant, Variant]
+
+const againstPlugins: readonly (readonly [Measure, limit: number])[] = [
+  [directorCpu, 1.8],
+  [monitorCpu, 1],
+]
 
 const againstRelease: readonly Rivals[] = [
   ['today', 'release'],
@@ -115,14 +127,14 @@ function listTargets(alone: Window, loaded: Window): string[][] {
     return verdicts.length === 0 ? [] : [[`${setups[variant].title}, ${title}`, `${limit}`, ...verdicts]]
   }
   return [
-    ...[directorCpu, monitorCpu].flatMap(([title, read]) =>
-      compare(alone, ['today', 'handbook'], [`${title} against the plugins in C`, read], 1.5),
+    ...againstPlugins.flatMap(([[title, read], limit]) =>
+      compare(alone, ['today', 'handbook'], [`${title} against the plugins in C`, read], limit),
     ),
     ...againstRelease.flatMap(rivals => [
       ...countLogins(alone, rivals[0]),
       ...[directorCpu, monitorCpu].flatMap(measure => compare(alone, rivals, measure, 1.25)),
     ]),
     ...countLogins(loaded, 'clusters'),
-    ...measures.flatMap(measure => compare(loaded, ['clusters', 'today'], measure, noise)),
+    ...measures.flatMap(measure => compare(loaded, ['clusters', 'two-clusters'], measure, noise)),
   ]
 }

@@ -30,15 +30,21 @@ async function connect(monitor: BootedHost, pair: Pair, system: MonitoringSystem
     lvs-checks objects ${system.format} --site ${siteFile(pair)} -o ${system.objectFolder}`)
 }
 
-/** The plugins of monitoring-plugins: ping for each host, a request for each service, and the process of keepalived. */
-export async function followHandbook({ monitor, directors }: Hosts): Promise<void> {
+/**
+ * The plugins of monitoring-plugins: ping for each host, a request for each service, and the process of keepalived.
+ * @param isShared ssh keeps its connection for ever
+ */
+export async function followHandbook({ monitor, directors }: Hosts, isShared: boolean): Promise<void> {
   const key: string = await monitor.shell(`install -d -o nagios /etc/nagios4/ssh; cd /etc/nagios4/ssh
     runuser -u nagios -- ssh-keygen -q -t ed25519 -N '' -f key
     cp ~/.ssh/known_hosts /etc/ssh/ssh_known_hosts; cat key.pub`)
   for (const host of directors) await allowKey(host, 'monitor', key.trim())
   const ping: string = 'check_ping -H $HOSTADDRESS$ -w 100,20% -c 500,60%'
   const procs: string = '/usr/lib/nagios/plugins/check_procs -C keepalived -c 1:'
-  const bySsh: string = `check_by_ssh -H $HOSTADDRESS$ -t 30 -l monitor -i /etc/nagios4/ssh/key -C '${procs}'`
+  const sharing: string = isShared
+    ? ' -o ControlMaster=auto -o ControlPersist=yes -o ControlPath=/etc/nagios4/ssh/%h'
+    : ''
+  const bySsh: string = `check_by_ssh -H $HOSTADDRESS$ -t 30 -l monitor -i /etc/nagios4/ssh/key${sharing} -C '${procs}'`
   const host = (name: string, address: string): string =>
     define('host', `host_name ${name}\naddress ${address}`, `${ping} -p 1`)
   const service = (hostName: string, name: string, call: string): string =>

@@ -2,7 +2,7 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { uptime } from 'node:os'
 import { type Run, type RunOptions, runProgram, usualPath } from '../binary.ts'
 import { makeHostPackage } from '../host-package.ts'
@@ -174,10 +174,15 @@ export class BootedHost implements Host {
 
   /** The CPU time of its units and logins since the first boot. The programs of `run` and `shell` do not count. */
   readCpuSeconds(): number {
-    const [file = ''] = ['', '/unified']
-      .map(hierarchy => `/sys/fs/cgroup${hierarchy}/${this.group}/cpu.stat`)
-      .filter(path => existsSync(path))
-    return Number(/^usage_usec (\d+)/m.exec(readFileSync(file, 'utf8'))?.[1]) / 1e6
+    return Number(/^usage_usec (\d+)/m.exec(readFileSync(`${this.findGroup()}/cpu.stat`, 'utf8'))?.[1]) / 1e6
+  }
+
+  /** The memory of the same processes, without their files: all hosts share those. */
+  readMemoryBytes(): number {
+    const kibibytes: number[] = listMembers(this.findGroup()).map(pid =>
+      Number(/^RssAnon:\s+(\d+)/m.exec(readOfProcess(pid, 'status'))?.[1] ?? 0),
+    )
+    return 1024 * kibibytes.reduce((sum, each) => sum + each, 0)
   }
 
   /** Waits for the next boot. */
@@ -201,6 +206,11 @@ export class BootedHost implements Host {
     await until(`all processes of ${this.name} to end`, () => removeGroups(this.group), patience)
   }
 
+  private findGroup(): string {
+    const folders: string[] = ['', '/unified'].map(hierarchy => `/sys/fs/cgroup${hierarchy}/${this.group}`)
+    return folders.find(folder => existsSync(`${folder}/cpu.stat`)) ?? ''
+  }
+
   private isRunning(): boolean {
     return this.machine.exitCode === null && this.machine.signalCode === null
   }
@@ -214,6 +224,20 @@ function findSystemd(unshare: number | undefined): number | undefined {
 
 function childrenOf(pid: number | undefined): number[] {
   return readOfProcess(pid, `task/${pid}/children`).split(' ').filter(Boolean).map(Number)
+}
+
+/** The processes of a cgroup and of those below it. None if it has just been removed. */
+function listMembers(group: string): number[] {
+  try {
+    const own: number[] = readFileSync(`${group}/cgroup.procs`, 'latin1')
+      .split('\n')
+      .filter(Boolean)
+      .map(Number)
+    const below = readdirSync(group, { withFileTypes: true }).filter(entry => entry.isDirectory())
+    return [...own, ...below.flatMap(({ name }) => listMembers(`${group}/${name}`))]
+  } catch {
+    return []
+  }
 }
 
 /** Empty if the process has ended. */
