@@ -97,8 +97,12 @@ export interface Probes {
   noteDistrust?(problem: Failure): void
   /** Runs a line of the shell as root on another host, with the login of the administrator. Only `lvs-checks setup` adds this. */
   runAsAdmin?(address: string, line: string, deadline: Deadline): Promise<CommandOutcome>
-  /** Runs ssh like `command`, but on a connection that stays open. Its last word is the remote command. Only serve adds this. */
-  runKeptSsh?(argv: readonly string[], deadline: Deadline): Promise<CommandOutcome>
+  /**
+   * Runs ssh like `command`, but on a connection that stays open. Only serve adds this.
+   * @param argv its last word is the remote command
+   * @param mayStay this command may stay too, and gets an open stdin for that
+   */
+  runKeptSsh?(argv: readonly string[], mayStay: boolean, deadline: Deadline): Promise<CommandOutcome>
   /** Checks that run together get the same result for a moment. share.ts adds this. */
   share?<T>(name: string, read: () => Promise<T>): Promise<T>
   /**

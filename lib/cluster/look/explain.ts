@@ -16,7 +16,7 @@ import { type Jump, locateFailure } from './jump-host.ts'
 import { isDropped, type Login } from './ssh.ts'
 
 /** A call by ssh, as far as its hints need it. */
-interface SshCall extends Omit<Login, 'settings' | 'mayKeep'> {
+interface SshCall extends Omit<Login, 'settings' | 'keeps'> {
   readonly address: string
   readonly family: Family | undefined
   readonly site: Site

@@ -15,8 +15,8 @@ import { addCredentials, type Jump, listJumps, locateFailure, writeProxyCommand 
 export interface Login {
   /** It uses the files of `lvs-checks ssh-setup`. */
   readonly isSetUp: boolean
-  /** serve may keep its connection. The setup can only end those of its own key. */
-  readonly mayKeep: boolean
+  /** What serve may keep for the next call. The shell of another user than that of the agent might read its open stdin. */
+  readonly keeps: 'nothing' | 'connection' | 'connection and command'
   /** The key of the site file, if this user cannot read it. */
   readonly unreadKey: string | undefined
   /** Options for ssh, each as after its -o. */
@@ -78,8 +78,9 @@ export async function chooseLogin(
     })),
   )
   // A kept connection would outlive its proxy, and hide the messages of a jump host.
-  const mayKeep: boolean = isSetUp && !site.ssh.options.some(each => /^\s*(?:Control|Proxy)/i.test(each))
-  return { isSetUp, mayKeep, unreadKey, jumps, settings: settings.filter(each => each !== false) }
+  const mayKeep: boolean = !site.ssh.options.some(each => /^\s*(?:Control|Proxy)/i.test(each))
+  const keeps = !mayKeep ? 'nothing' : user === setupUser ? 'connection and command' : 'connection'
+  return { isSetUp, keeps, unreadKey, jumps, settings: settings.filter(each => each !== false) }
 }
 
 /**
@@ -93,11 +94,12 @@ export async function logIn(
   deadline: Deadline,
 ): Promise<CommandOutcome> {
   let [connect, drops] = [connectSeconds.first, 0]
-  for (let isKept = login.mayKeep; ; isKept = false) {
+  const mayStay: boolean = login.keeps === 'connection and command'
+  for (let isKept = login.keeps !== 'nothing'; ; isKept = false) {
     const options: string[] = listOptions(login, connect, drops > 0)
     const start = (): Promise<CommandOutcome> => {
       const argv: string[] = ['-T', ...options, ...listWords()]
-      return (isKept && probes.runKeptSsh?.(argv, deadline)) || probes.command('ssh', argv, deadline)
+      return (isKept && probes.runKeptSsh?.(argv, mayStay, deadline)) || probes.command('ssh', argv, deadline)
     }
     const run: CommandOutcome = await (login.jumps.length === 0 ? start() : startInTurn(start))
     if (!run.ok || run.value.exitCode !== 255) return run

@@ -29,6 +29,8 @@ export interface Unanswered {
   readonly problem: Failure
   /** How long the caller has waited. */
   readonly seconds: number
+  /** The caller has answered earlier calls. */
+  readonly hasStayed?: boolean
 }
 
 /** A file of options may contain any -t. */
@@ -79,7 +81,7 @@ export async function runWithoutDoor(
   argv: readonly string[],
   signal: Signal,
   surroundings: Surroundings,
-  { problem, seconds }: Unanswered,
+  { problem, seconds, hasStayed }: Unanswered,
 ): Promise<Result> {
   const call = await loadCall(check, argv, surroundings.probes, surroundings.isTerminal)
   if ('exitCode' in call) return { exitCode: call.exitCode, stdout: call.stdout }
@@ -90,7 +92,7 @@ export async function runWithoutDoor(
   // With less time, a healthy server might seem to be dead.
   if (timeout >= call.values.timeout / 2) {
     // The wait must not count as a slow start.
-    const isOwnProcess = seconds < 1 && surroundings.isOwnProcess
+    const isOwnProcess = seconds < 1 && !hasStayed && surroundings.isOwnProcess
     return runCall({ ...call, values: { ...call.values, timeout } }, signal, {
       ...surroundings,
       probes,

@@ -119,6 +119,27 @@ need(...pairNeeds, 'backEnds')('the door', () => {
       expect(both).toMatch(/^\{(?!.*permission denied)/)
     })
 
+    test('the caller stays for serve, and tests each further call like the first', async () => {
+      const look = 'env LVS_CHECKS_STAY=1 check_lvs_cluster --agent -t 60 --call check_keepalived_config'
+      const askAgain = async (next: string): Promise<string[]> => {
+        await d1.shell(`mkfifo -m 666 /run/calls; rm -f /run/answers
+          (until tr '\\0' @ </run/answers | grep -q @; do sleep 0.1; done; printf '%s\\0' '${next}') >/run/calls 2>/dev/null &
+          SSH_ORIGINAL_COMMAND='${look}' runuser -u lvs-checks -- lvs-checks ssh-command </run/calls >/run/answers || true
+          rm /run/calls`)
+        return (await d1.shell(`tr '\\0' '\\1' </run/answers`)).split('\x010')
+      }
+      const answer = expect.stringMatching(/^\{(?!.*permission denied)/)
+      expect(await askAgain(look)).toEqual([answer, answer, ''])
+      expect(await askAgain(`${look} --call "check_lvs_director --log /etc/shadow"`)).toEqual([
+        answer,
+        expect.stringMatching(/^LVS SSH UNKNOWN - this key does not allow the option/),
+      ])
+      expect(await askAgain('sh')).toEqual([
+        answer,
+        expect.stringMatching(/^LVS SSH UNKNOWN - .*only runs the agent/),
+      ])
+    })
+
     test('it runs the checks of a new real server without a further permission', async () => {
       const call = 'check_lvs_realserver --method NAT --vip 192.0.2.12 -p 80 --gateway 192.0.2.1'
       for (const more of [['--readiness'], ['--call', call]])

@@ -56,6 +56,12 @@ need(...bootNeeds)('serve', () => {
     expect((await countLogins(master)) - before).toBeLessThan(2)
     expect(await askServe(monitor)).toContain('it keeps 2 ssh connections')
 
+    // The caller of the door stays too.
+    const findCaller = (): Promise<string> => master.shell("pgrep -u lvs-checks -f 'for serve'")
+    const caller: string = await findCaller()
+    await untilLooks(monitor, 1)
+    expect(await findCaller()).toBe(caller)
+
     const steal = (): Promise<string> =>
       monitor.shell(`install -m 600 /var/lib/lvs-checks-ssh/key /root/stolen
         ${thief(master.name)} -MNf >/dev/null 2>&1`)

@@ -54,7 +54,7 @@ async function prepare({ sockets = 'ssh', life }: { sockets?: string; life?: num
   ]
   const run = async (command: string, seconds = 60) => {
     using deadline = startDeadline(seconds, new AbortController().signal)
-    return await connections.run([...login, '--', '127.0.0.1', command], deadline)
+    return await connections.run([...login, '--', '127.0.0.1', command], false, deadline)
   }
   /** The process of sshd for the connection. */
   const findServer = async (before = '') => {

@@ -3,15 +3,18 @@ import { hash } from 'node:crypto'
 import { mkdirSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Deadline } from '../../../probe/deadline.ts'
-import { type CommandOutcome, runCommand } from '../../../probe/programs/command.ts'
+import { type CommandOutcome, locateProgram, runCommand } from '../../../probe/programs/command.ts'
 import { Switch } from '../../../probe/signal.ts'
+import { explainSystemError } from '../../../probe/system-error.ts'
 import { startDeadline } from '../../../runtime/clock.ts'
 import type { Log } from '../log.ts'
+import { SshSession } from './ssh-session.ts'
 
 interface Connection {
   /** sshd may allow only one session, and would log each further one as an error. */
   isBusy: boolean
   readonly expiry: NodeJS.Timeout
+  session?: SshSession
 }
 
 /** sshd only checks a key at the login. */
@@ -63,13 +66,16 @@ export class SshConnections {
   }
 
   /** Runs ssh. Calls with the same words before the last one share a connection. */
-  async run(argv: readonly string[], deadline: Deadline): Promise<CommandOutcome> {
+  async run(argv: readonly string[], mayStay: boolean, deadline: Deadline): Promise<CommandOutcome> {
     const name: string = hash('sha256', argv.slice(0, -1).join('\0')).slice(0, 16)
     const connection: Connection | undefined = this.#kept.get(name) ?? this.#add(name)
     if (connection === undefined || connection.isBusy) return runCommand('ssh', argv, deadline)
     connection.isBusy = true
     const options: string[] = [...this.#locate(name), ...settings.flatMap(each => ['-o', each])]
-    const run: CommandOutcome = await runCommand('ssh', [...options, ...argv], deadline)
+    const words: string[] = [...options, ...argv]
+    const run: CommandOutcome = await (mayStay
+      ? runInSession(connection, words, deadline)
+      : runCommand('ssh', words, deadline))
     connection.isBusy = false
     const hasFailed: boolean = !run.ok || run.value.exitCode === 255
     // A connection may hang although its host answers. Its time may also have ended during its login.
@@ -88,7 +94,9 @@ export class SshConnections {
 
   /** ssh finishes the running call first. */
   async #end(name: string): Promise<void> {
-    clearTimeout(this.#kept.get(name)?.expiry)
+    const { expiry, session } = this.#kept.get(name) ?? {}
+    clearTimeout(expiry)
+    session?.end()
     this.#kept.delete(name)
     using deadline = startDeadline(closingSeconds, new Switch())
     await runCommand('ssh', ['-F', '/dev/null', ...this.#locate(name), '-O', 'stop', 'any'], deadline)
@@ -97,4 +105,21 @@ export class SshConnections {
   #locate(name: string): string[] {
     return ['-S', join(this.#folder, name).replaceAll('%', '%%')]
   }
+}
+
+async function runInSession(
+  connection: Connection,
+  argv: readonly string[],
+  deadline: Deadline,
+): Promise<CommandOutcome> {
+  if (connection.session?.hasEnded !== false) {
+    const program = locateProgram('ssh')
+    if (!program.ok) return program
+    try {
+      connection.session = new SshSession(program.value, argv)
+    } catch (error) {
+      return explainSystemError('cannot run ssh', error)
+    }
+  }
+  return connection.session.ask(argv.at(-1) ?? '', deadline)
 }

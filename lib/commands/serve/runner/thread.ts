@@ -16,14 +16,14 @@ import { rememberFiles } from './unchanged-files.ts'
 /** The main thread is responsible for all programs. Those of a thread that was ended would remain as zombies. */
 export type MainOffer = {
   command(signal: Signal, program: string, argv: readonly string[], limit: Limit): Promise<CommandOutcome>
-  keptSsh(signal: Signal, argv: readonly string[], limit: Limit): Promise<CommandOutcome>
+  keptSsh(signal: Signal, argv: readonly string[], mayStay: boolean, limit: Limit): Promise<CommandOutcome>
   ping(signal: Signal, request: PingRequest, limit: Limit): ReturnType<Probes['ping']>
 }
 
 export function makeMainOffer(connections: SshConnections): MainOffer {
   return {
     command: (signal, program, argv, limit) => world.command(program, argv, toDeadline(limit, signal)),
-    keptSsh: (signal, argv, limit) => connections.run(argv, toDeadline(limit, signal)),
+    keptSsh: (signal, argv, mayStay, limit) => connections.run(argv, mayStay, toDeadline(limit, signal)),
     ping: (signal, request, limit) => world.ping(request, toDeadline(limit, signal)),
   }
 }
@@ -50,7 +50,8 @@ export function serveThread(registry: Loaders): void {
     ...world,
     command: (program, argv, deadline) =>
       main.call('command', deadline.signal, program, argv, toLimit(deadline)),
-    runKeptSsh: (argv, deadline) => main.call('keptSsh', deadline.signal, argv, toLimit(deadline)),
+    runKeptSsh: (argv, mayStay, deadline) =>
+      main.call('keptSsh', deadline.signal, argv, mayStay, toLimit(deadline)),
     ping: (request, deadline) => main.call('ping', deadline.signal, request, toLimit(deadline)),
   })
 }
