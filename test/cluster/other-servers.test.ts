@@ -6,6 +6,7 @@ import { findOwnCalls } from '../../lib/cluster/agent/own-calls.ts'
 import { assessStart, changeDirector } from '../../lib/cluster/predict/assess.ts'
 import { predictStop } from '../../lib/cluster/predict/planned-work.ts'
 import { stateOf } from '../../lib/cluster/predict/prediction.ts'
+import { judgeCutConnections } from '../../lib/cluster/predict/services/losses.ts'
 import { readSite } from '../../lib/cluster/site/file/read-site.ts'
 import { listServices } from '../../lib/cluster/site/plan/layout.ts'
 import { makePlan } from '../../lib/cluster/site/plan/make-plan.ts'
@@ -244,6 +245,16 @@ describe('what-if, with a table that an unknown program fills', () => {
     expect(stateOf(predictStop(busy.cluster, 'lvs2'))).toBe('OK')
     const broken = Object.fromEntries(busy.failures.map(each => [each.condition, each.broken]))
     expect(broken).toMatchObject({ 'lvs1 dies': undefined, 'lvs2 dies': 0, '192.0.2.21 dies': undefined })
+
+    // The checks may not know the VIP of a firewall mark.
+    const marked = {
+      ...busy.cluster,
+      services: busy.cluster.services.map(each => ({ ...each, vip: undefined })),
+    }
+    const move = { before: ['lvs1'], after: ['lvs2'], vips: ['192.0.2.10'] }
+    expect(judgeCutConnections([move], marked, true).concerns).toMatchObject([
+      { rule: 'connections-would-break' },
+    ])
   })
 
   test('cannot tell whether a standby without keepalived fills its empty table', () => {

@@ -80,6 +80,7 @@ test.each([
   [['lvs1:/etc/keepalived/keepalived.conf'], /Use lvs1\n/],
   [['lvs1:99999'], /port from 1 to 65535/],
   [['root:hunter2@lvs1'], /'root:\*\*\*@lvs1'.*Remove the password/s],
+  [['root:123/x@lvs1'], /'root:\*\*\*@lvs1'.*Remove the password/s],
   [['lvs1:2222', '--ssh'], /connection refused on port 2222/],
   [['localhost:2222', 'localhost:2223', '--ssh'], /address of its own/],
   [['lvs1', '\u2013ssh'], /typographic dash/],

@@ -193,7 +193,10 @@ async function findAdvertFilter(
 }
 
 async function findIgmpSenders(director: LocalFacts | undefined): Promise<string[] | undefined> {
-  if (!director?.expected.ok || !director.expected.value.instances.some(each => each.usesVmacForAdverts))
+  if (
+    !director?.expected.ok ||
+    !director.expected.value.instances.some(each => each.ownInterface !== undefined)
+  )
     return undefined
   return (await import('./vmac-igmp.ts')).listIgmpSenders(director)
 }

@@ -13,16 +13,17 @@ const report = {
   place: 'multicast',
 } as const
 
-/** The instances whose reports certainly pass the packet filter. undefined if there are none. */
+/** The instances whose reports certainly pass the packet filter. undefined if a part of the filter is unknown. */
 export function listIgmpSenders({ expected, packetFilter }: LocalFacts): string[] | undefined {
   const { firewall = 'not asked' } = packetFilter ?? {}
-  if (!expected.ok || firewall === 'not asked' || !firewall.ok || firewall.value.gap !== undefined)
-    return undefined
-  const senders = expected.value.instances.filter(
-    ({ usesVmacForAdverts, group = '', ownInterface = '' }) =>
-      usesVmacForAdverts &&
-      familyOf(group) === 4 &&
-      !mayStop(firewall.value.ruleset, out, { ...report, out: [ownInterface] }),
+  if (!expected.ok) return undefined
+  const sending = expected.value.instances.filter(
+    ({ usesVmacForAdverts, group = '' }) => usesVmacForAdverts && familyOf(group) === 4,
   )
-  return senders.length === 0 ? undefined : senders.map(({ name }) => name)
+  if (sending.length === 0) return []
+  if (firewall === 'not asked' || !firewall.ok || firewall.value.gap !== undefined) return undefined
+  const senders = sending.filter(
+    ({ ownInterface = '' }) => !mayStop(firewall.value.ruleset, out, { ...report, out: [ownInterface] }),
+  )
+  return senders.map(({ name }) => name)
 }

@@ -92,7 +92,7 @@ function readDirector(
     table: new Observation(table && new Map(table.map(row => [row.key, row]))),
     kernel: new Observation(kernel),
     links: view?.links,
-    igmpSenders: view?.igmpSenders ?? [],
+    igmpSenders: view?.igmpSenders,
     lacksSyncDaemon: facts.lacksSyncDaemon === true,
     shares: reports.flatMap(({ shares = [] }) => shares),
     whyNoServices: view?.whyNoServices,

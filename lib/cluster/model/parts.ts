@@ -103,8 +103,8 @@ export interface Director
   readonly stuck: readonly string[]
   /** Its packet filter drops VRRP adverts in these directions. */
   readonly lostAdverts: readonly ('in' | 'out')[]
-  /** The instances whose reports of IGMP would pass its packet filter, with their virtual MAC. */
-  readonly igmpSenders: readonly string[]
+  /** The instances whose reports of IGMP would pass its packet filter, with their virtual MAC. undefined if that is unknown. */
+  readonly igmpSenders: readonly string[] | undefined
   /** Those that serve its VIPs. */
   readonly programs: readonly OwnProgram[]
   /** It has a VIP, or it does not use VRRP. */

@@ -329,7 +329,7 @@ export const sentView = z.object({
   links: z.array(link).max(100).optional().catch(undefined),
   /** Its packet filter drops the multicast adverts of some senders. */
   advertFilter: advertFilter.optional().catch(undefined),
-  /** The instances whose vmac may send IGMP. Absent from agents before 0.13.0. */
+  /** The instances whose vmac may send IGMP. Absent without a vmac, without the whole packet filter, and from agents before 0.13.0. */
   igmpSenders: names.optional().catch(undefined),
   /** Of a director with TUN. Absent from agents before 0.12.0. */
   tunnels: z.array(sentTunnel).max(100).optional().catch(undefined),

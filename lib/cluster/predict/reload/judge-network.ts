@@ -105,12 +105,8 @@ const igmpReports: string = 'net.ipv4.igmp_link_local_mcast_reports'
 /** A switch sends the frames for a virtual MAC to the port that has used it last. The next advert of the holder corrects that. */
 export function judgeVirtualMacs(host: string, courses: readonly VipCourse[], cluster: Cluster): Concern[] {
   const { igmpSenders = [] } = cluster.findDirector(host) ?? {}
-  const vips: string[] = courses.flatMap(({ instance, vips, after }) =>
-    igmpSenders.includes(instance) && after.length > 0 && !after.includes(host) ? vips : [],
-  )
+  const vips: string[] = listDivertedVips(igmpSenders, host, courses, cluster)
   if (vips.length === 0) return []
-  if (cluster.settings.list(host, 'sysctl').some(({ name, value }) => name === igmpReports && value === '0'))
-    return []
   return [
     {
       rule: 'vmac-would-move',
@@ -121,6 +117,33 @@ export function judgeVirtualMacs(host: string, courses: readonly VipCourse[], cl
       about: { host, vips },
     },
   ]
+}
+
+export function listUntriedVirtualMacs(host: string, courses: readonly VipCourse[], cluster: Cluster): Gap[] {
+  const director = cluster.findDirector(host)
+  if (director === undefined || director.igmpSenders !== undefined || cluster.isFilesOnly) return []
+  const instances: string[] = director.model.instances.flatMap(({ name, useVmac }) => (useVmac ? name : []))
+  const vips: string[] = listDivertedVips(instances, host, courses, cluster).filter(
+    vip => familyOf(vip) === 4,
+  )
+  if (vips.length === 0) return []
+  const subject: string = `whether ${host} diverts packets for ${joinWords(vips, 3)} by IGMP with the virtual MAC`
+  return [makeGap(subject, 'its agent is older than 0.13.0, or has not read the whole packet filter')]
+}
+
+/** Those of these instances that another director holds. */
+function listDivertedVips(
+  instances: readonly string[],
+  host: string,
+  courses: readonly VipCourse[],
+  { settings }: Cluster,
+): string[] {
+  if (instances.length === 0) return []
+  if (settings.list(host, 'sysctl').some(({ name, value }) => name === igmpReports && value === '0'))
+    return []
+  return courses.flatMap(({ instance, vips, after }) =>
+    instances.includes(instance) && after.length > 0 && !after.includes(host) ? vips : [],
+  )
 }
 
 /** The agent only follows the packets of the loaded services through the filter. */

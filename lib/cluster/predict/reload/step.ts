@@ -19,7 +19,13 @@ import { listChanges } from './changes.ts'
 import { judgeScripts, listDoubts, listGaps } from './gaps.ts'
 import type { Reload } from './health.ts'
 import { judgeEdits, judgeMistakes, judgeRejection } from './judge-file.ts'
-import { judgeNewAddresses, judgeNewMethods, judgeVirtualMacs, listUntriedPorts } from './judge-network.ts'
+import {
+  judgeNewAddresses,
+  judgeNewMethods,
+  judgeVirtualMacs,
+  listUntriedPorts,
+  listUntriedVirtualMacs,
+} from './judge-network.ts'
 import { judgeNewServers } from './judge-new-servers.ts'
 import { hasClients, judgeServices, listCourses, type Setting, settle } from './judge-services.ts'
 import { isStopped, listHeld } from './pending.ts'
@@ -100,6 +106,7 @@ function playLoad(reload: Reload, cluster: Cluster): Played {
       ...played.services.filter(({ key, director }) => director !== host || !own.has(key)),
       ...courses,
     ],
+    unseen: [...played.unseen, ...listUntriedVirtualMacs(host, played.vips, cluster)],
     broken: countBroken([played, ...courses]),
     after: changeDirector(played.after, host, applyServices(director ?? {}, pools)),
   }

@@ -199,7 +199,9 @@ function judgeOtherTables(leaving: Leaving, { services, situation }: Cluster, is
     const loads = findSimulated(situation, host)?.kernel?.services
     const busy = new Set(loads?.flatMap(({ key, open }) => (open.some(each => each > 0) ? key : [])))
     const isIdle = (key: string): boolean => loads !== undefined && !busy.has(key)
-    return others.flatMap(each => (vips.has(each.vip ?? '') && !isIdle(each.key) ? { ...each, host } : []))
+    // A firewall mark may stand for any VIP.
+    const mayLeave = ({ vip }: Service): boolean => vip === undefined || vips.has(vip)
+    return others.flatMap(each => (mayLeave(each) && !isIdle(each.key) ? { ...each, host } : []))
   })
   if (used[0] === undefined) return { broken: 0, concerns: [], notes: [] }
   const text: string = `open connections to ${nameAll(used)} may break`

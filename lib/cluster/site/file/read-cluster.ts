@@ -151,7 +151,7 @@ function adviseWord(word: string): string | undefined {
   if (name !== undefined)
     return /^[\d.]+$|:/.test(config) && parseTypedHost(config) ? `Use ${config} without a name` : undefined
   if (!/^(?:[\d.]+(?:\/\d+)?$|[^/]*[:@[\s;])/.test(word)) return undefined
-  if (hidePassword(word) !== word && /:[^/]*@/.test(word))
+  if (hidePassword(word) !== word && /:(?!\/\/).*@/s.test(word))
     return 'Remove the password: ssh must log in with a key'
   const found = guessHost(word)
   if (found !== undefined && !/@|\s/.test(word)) return `Use ${formatEndpoint(found.host, found.port)}`

@@ -450,4 +450,10 @@ test('a vmac that sends IGMP only harms clients at the reload of a standby', asy
   expect(await listRules({ d2: change }, scene)).toEqual(['vmac-would-move'])
   expect(await listRules({ d1: change }, scene)).toEqual([])
   expect(await listRules({ d2: change }, { ...scene, igmpSenders: undefined })).toEqual([])
+
+  const isUnseen = async (...words: Parameters<typeof predict>) =>
+    (await predict(...words)).some(({ unseen }) => unseen.some(({ subject }) => subject.includes('IGMP')))
+  expect(await isUnseen({ d2: change }, { ...scene, igmpSenders: undefined })).toBe(true)
+  expect(await isUnseen({ d1: change }, { ...scene, igmpSenders: undefined })).toBe(false)
+  expect(await isUnseen({ d2: change }, { ...scene, igmpSenders: [] })).toBe(false)
 })
