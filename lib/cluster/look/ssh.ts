@@ -77,8 +77,7 @@ export async function chooseLogin(
       settings: [...(await addCredentials(jump, credentials, probes, deadline)), ...unattended],
     })),
   )
-  // A kept connection would outlive its proxy, and hide the messages of a jump host.
-  const mayKeep: boolean = !site.ssh.options.some(each => /^\s*(?:Control|Proxy)/i.test(each))
+  const mayKeep: boolean = !site.ssh.options.some(each => /^\s*Control/i.test(each))
   const keeps = !mayKeep ? 'nothing' : user === setupUser ? 'connection and command' : 'connection'
   return { isSetUp, keeps, unreadKey, jumps, settings: settings.filter(each => each !== false) }
 }

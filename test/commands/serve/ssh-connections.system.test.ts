@@ -9,7 +9,15 @@ import { makeFolder } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 
 /** A real sshd that allows one session on each connection. */
-async function prepare({ sockets = 'ssh', life }: { sockets?: string; life?: number } = {}) {
+async function prepare({
+  sockets = 'ssh',
+  life,
+  more = [],
+}: {
+  sockets?: string
+  life?: number
+  more?: string[]
+} = {}) {
   const folder = makeFolder()
   const path = (name: string) => join(folder.path, name)
   execFileSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', path('key')])
@@ -38,6 +46,7 @@ async function prepare({ sockets = 'ssh', life }: { sockets?: string; life?: num
     folder[Symbol.dispose]()
   })
   const settings = [
+    ...more,
     'BatchMode=yes',
     'StrictHostKeyChecking=no',
     'UserKnownHostsFile=/dev/null',
@@ -114,6 +123,12 @@ need('sshd', 'root')('the kept connections of serve', () => {
     const next = await findServer()
     await open()
     await untilEnded(next)
+  })
+
+  test("the administrator's own ControlPath counts", async () => {
+    const { connections, findServer, listSockets } = await prepare({ more: ['ControlPath=/nonexistent'] })
+    expect(await findServer()).not.toBe(await findServer())
+    expect([listSockets(), connections.count]).toEqual([[], 0])
   })
 
   test('a folder that cannot have a socket costs no result', async () => {

@@ -14,6 +14,8 @@ interface Connection {
   /** sshd may allow only one session, and would log each further one as an error. */
   isBusy: boolean
   readonly expiry: NodeJS.Timeout
+  /** False if the configuration of ssh rules it out. */
+  mayKeep?: boolean
   session?: SshSession
 }
 
@@ -46,7 +48,7 @@ export class SshConnections {
   }
 
   get count(): number {
-    return this.#kept.size
+    return [...this.#kept.values()].filter(each => each.mayKeep).length
   }
 
   /**
@@ -71,6 +73,9 @@ export class SshConnections {
     const connection: Connection | undefined = this.#kept.get(name) ?? this.#add(name)
     if (connection === undefined || connection.isBusy) return runCommand('ssh', argv, deadline)
     connection.isBusy = true
+    connection.mayKeep ??= await mayKeep(argv, deadline)
+    // It stays busy until it expires.
+    if (!connection.mayKeep) return runCommand('ssh', argv, deadline)
     const options: string[] = [...this.#locate(name), ...settings.flatMap(each => ['-o', each])]
     const words: string[] = [...options, ...argv]
     const run: CommandOutcome = await (mayStay
@@ -105,6 +110,14 @@ export class SshConnections {
   #locate(name: string): string[] {
     return ['-S', join(this.#folder, name).replaceAll('%', '%%')]
   }
+}
+
+/** A kept connection would hide the messages of a proxy. And a login may only work on the administrator's own shared connection. */
+async function mayKeep(argv: readonly string[], deadline: Deadline): Promise<boolean> {
+  const run: CommandOutcome = await runCommand('ssh', ['-G', ...argv], deadline)
+  return (
+    run.ok && run.value.exitCode === 0 && !/^(?:controlpath|proxycommand|proxyjump) /m.test(run.value.stdout)
+  )
 }
 
 async function runInSession(
