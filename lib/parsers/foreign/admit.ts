@@ -5,7 +5,8 @@
 
 import { shorten } from '../../core/text.ts'
 import { removeLogin } from '../../core/url-login.ts'
-import { httpReasons, phrases, plainWords, shapes, splitList } from './known.ts'
+import { findKnown, type Piece } from './find-known.ts'
+import { httpReasons, plainWords } from './known.ts'
 
 /** Stands for the parts that stay on their host. */
 export const withheld: string = '…'
@@ -14,19 +15,7 @@ const longest = { read: 1_000, shown: 160 }
 const separator: RegExp = /^[ :;,.-]{0,4}$|^ (?:in|for|to|from|at) $/
 const pairs: readonly string[] = ['()', '[]', "''", '""']
 
-/** To compile this costs almost as much as the start of Node.js. Most runs meet no text that needs it. */
-let known: RegExp | undefined
 let vocabulary: ReadonlySet<string> | undefined
-
-function compileKnown(): RegExp {
-  const all: string[] = splitList(`${phrases}|${httpReasons}`).sort((one, other) => other.length - one.length)
-  // The modifier (?i:) would be shorter. But V8 loses some of its matches when a long process stops optimizing expressions.
-  const literal: string = all
-    .map(each => each.replace(/[.()[\]?*+]/g, '\\$&'))
-    .join('|')
-    .replace(/[a-z]/gi, letter => `[${letter.toLowerCase()}${letter.toUpperCase()}]`)
-  return new RegExp(`(?<!\\w)(?:${shapes.map(({ source }) => source).join('|')}|${literal})(?!\\w)`, 'g')
-}
 
 /**
  * The known kinds of errors in a text, with its addresses and its places in configuration files:
@@ -62,15 +51,9 @@ export function admit(
   return shorten(shown.replace(/^[ :;,.-]*(?:\u2026 | )|[ :;,.-]+$/g, ''), 2 * longest.shown) || withheld
 }
 
-interface Piece {
-  readonly piece: string
-  readonly index: number
-}
-
 /** The parts of a line that may be shown. They may overlap. A name alone explains no error. */
 function listPieces(line: string, declared: ReadonlySet<string> | undefined): Piece[] {
-  known ??= compileKnown()
-  const pieces: Piece[] = [...line.matchAll(known)].map(({ 0: piece, index }) => ({ piece, index }))
+  const pieces: Piece[] = findKnown(line)
   if (declared === undefined || pieces.length === 0) return pieces
   for (const { 0: word, index } of line.matchAll(/(?<![^ "'([<])[\w./-]+/g)) {
     const piece: string | undefined = findDeclared(word, declared)

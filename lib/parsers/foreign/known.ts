@@ -1,7 +1,7 @@
 /** What door.ts lets through. Add only text that a program writes itself, and that nobody would choose as a password. */
 
 export function splitList(list: string): string[] {
-  return list.split(/[|\n]/).flatMap(each => each.trim() || [])
+  return list.replaceAll(' | ', '\n').split('\n').filter(Boolean)
 }
 
 const ofSystem: string = `

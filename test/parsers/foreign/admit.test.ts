@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseNginxFile, readNginxConfig } from '../../../lib/balancers/nginx/config.ts'
@@ -119,18 +118,12 @@ test.each(keepalivedLines)('the stored form of %j shows the same trouble', templ
   expect(followTracking([stored], 0).refused).toEqual(followTracking([line], 0).refused)
 })
 
-// V8 does that by itself in a process that has compiled many expressions, such as lvs-checks serve.
-test('each phrase is known in any case, also if V8 does not optimize the expression', () => {
+test('each phrase is known in any case, but not as a part of a word', () => {
   const all = splitList(phrases).flatMap(each => [
     each,
     each.toLowerCase(),
     each.replace(/^./, first => first.toUpperCase()),
   ])
-  const script = `import { admit } from '${import.meta.dirname}/../../../lib/parsers/foreign/admit.ts'
-    console.log(JSON.stringify(${JSON.stringify(all)}.filter(each => !admit(each).includes(each))))`
-  const lost = execFileSync(process.execPath, ['--no-regexp-optimization'], {
-    input: script,
-    encoding: 'utf8',
-  })
-  expect(JSON.parse(lost)).toEqual([])
+  expect(all.filter(each => !admit(each).includes(each))).toEqual([])
+  expect(['xBroken pipe', 'Broken pipe2', 'Broken pipe_'].map(each => admit(each))).toEqual(['…', '…', '…'])
 })
