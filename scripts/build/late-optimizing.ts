@@ -5,7 +5,9 @@
  */
 export const optimizing = {
   usual:
-    '--invocation-count-for-maglev=400 --sparkplug --regexp-tier-up-ticks=1 --regexp-peephole-optimization --minor-gc-task',
+    '--invocation-count-for-maglev=400 --sparkplug --regexp-tier-up-ticks=1 --regexp-peephole-optimization --minor-gc-task --turbofan',
   late: '--invocation-count-for-maglev=10000 --no-sparkplug --regexp-tier-up-ticks=200 --no-regexp-peephole-optimization --no-minor-gc-task',
+  /** With hundreds of services, the last compiler would take a tenth of all CPU time, and save almost none. */
+  ofStatus: '--no-turbofan',
   scripts: ['check_lvs_cluster', 'agent', 'keeper'],
 } as const

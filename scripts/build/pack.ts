@@ -25,6 +25,8 @@ export const nodeFlags: readonly string[] = [
   '--max-semi-space-size=16',
   // With a large configuration, one thread collects for less CPU time than several.
   '--no-parallel-scavenge',
+  // A short check would wake a thread for a few functions.
+  '--no-concurrent-sparkplug',
   // The other threads of V8 would have no work, but each costs time at the start.
   '--v8-pool-size=1',
   // Node prepares these at each start, but no check uses them.

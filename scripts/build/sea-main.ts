@@ -71,16 +71,24 @@ function runScript(name: string): unknown {
     filename: 'lvs-checks.js',
     ...(cache !== undefined && { cachedData: asset(cache) }),
   })
-  if (optimizing.scripts.some(each => each === name)) {
+  const flags: string | undefined = chooseFlags(name)
+  if (flags !== undefined) {
+    ownFlags = flags
     // Node loads this one by itself.
     getBuiltinModule('node:perf_hooks')
     setFlags = getBuiltinModule('node:v8').setFlagsFromString
-    setFlags(optimizing.late)
+    setFlags(ownFlags)
   }
   return script.runInThisContext()(load, check)
 }
 
+function chooseFlags(script: string): string | undefined {
+  if (script === 'lvs-checks' && process.argv[2] === 'status') return optimizing.ofStatus
+  return optimizing.scripts.some(each => each === script) ? optimizing.late : undefined
+}
+
 const loaded = new Map<string, unknown>()
+let ownFlags = ''
 let setFlags: ((flags: string) => void) | undefined
 
 /** The `require` of the scripts. That of Node would also build an ES module for each of its modules. */
@@ -88,7 +96,7 @@ function load(name: string): unknown {
   if (!loaded.has(name)) {
     setFlags?.(optimizing.usual)
     loaded.set(name, keys.includes(`script:${name}`) ? runScript(name) : getBuiltinModule(name))
-    setFlags?.(optimizing.late)
+    setFlags?.(ownFlags)
   }
   return loaded.get(name)
 }

@@ -44,9 +44,9 @@ export const warmAgent: string = [
 /**
  * The calls that fill the code caches during the build, by the name of the check, or by its name and the option
  * that selects another path through it. Larger caches take longer to read, so each contains only the code of its calls. The
- * calls ask only this machine. PORT is a web server, CONFIG a keepalived.conf, LOG its log, TABLE a copy of /proc/net/ip_vs,
- * SITE a site file, NRPE a check_nrpe that starts an agent here. A call that begins with `CHECK: ` runs that
- * check, in its own script. The words after < come from a client of ssh.
+ * calls ask only this machine. PORT is a web server, MAIL a server that greets, CONFIG a keepalived.conf, LOG its log,
+ * TABLE a copy of /proc/net/ip_vs, SITE a site file, NRPE a check_nrpe that starts an agent here.
+ * A call that begins with `CHECK: ` runs that check, in its own script. The words after < come from a client of ssh.
  */
 export const warmCalls: Readonly<Record<string, readonly string[]>> = {
   check_ipvs_drift: ['--config CONFIG --config-id lvs1', '--config CONFIG --config-id lvs1 --table TABLE -v'],
@@ -84,8 +84,8 @@ export const warmCalls: Readonly<Record<string, readonly string[]>> = {
   ],
   'check_vip_service --tcp': [
     '--tcp -H 127.0.0.1 -p PORT',
-    '--tcp -H 127.0.0.1 -p PORT -w 1 -c 2 -t 5',
-    '--tcp -H 127.0.0.1 -p PORT -s hello -t 5',
+    '--tcp -H 127.0.0.1 -p MAIL -w 1 -c 2 -t 5',
+    '--tcp -H 127.0.0.1 -p MAIL -e 220 -q bye -t 5',
   ],
   'check_vip_service --dns': ['--dns -H 127.0.0.1 -p PORT -l example.com --transport both -t 0.5'],
   'check_vip_service --udp': ['--udp -H 127.0.0.1 -p PORT -s hello -t 0.5'],

@@ -11,7 +11,7 @@ import { once } from 'node:events'
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { createRequire } from 'node:module'
-import type { AddressInfo } from 'node:net'
+import { type AddressInfo, createServer as createTcpServer } from 'node:net'
 import { dirname, join, relative, resolve } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { Script } from 'node:vm'
@@ -29,7 +29,11 @@ const server = createServer((request, response) => {
   response.statusCode = request.url === '/' ? 200 : 404
   response.end('hello')
 })
-await once(server.listen(0, '127.0.0.1'), 'listening')
+const mailServer = createTcpServer(socket => {
+  socket.on('error', () => undefined).once('data', () => socket.end('221 Bye\r\n'))
+  socket.write('220 mail.example.com ESMTP\r\n')
+})
+for (const each of [server, mailServer]) await once(each.listen(0, '127.0.0.1'), 'listening')
 // The build removes this folder. The calls must not touch the store of this machine.
 const folder: string = mkdtempSync(join(dirname(cacheFile), 'warm-'))
 process.env.LVS_CHECKS_CACHE = folder
@@ -55,6 +59,7 @@ writeFileSync(
 )
 const samples = new Map([
   ['PORT', String((server.address() as AddressInfo).port)],
+  ['MAIL', String((mailServer.address() as AddressInfo).port)],
   ['CONFIG', 'warm-keepalived.conf'],
   ['LOG', relative(import.meta.dirname, join(folder, 'syslog'))],
   ['TABLE', 'warm-ip_vs'],
