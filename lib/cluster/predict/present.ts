@@ -19,7 +19,9 @@ const ofServer: readonly Problem['rule'][] = ['server-outlier', 'real-server-res
 /** Each failure asks for them. */
 const known = new WeakMap<Cluster['problems'], readonly Problem[]>()
 /** The failures of all real servers have the same moves. */
-const fatesAfter = new WeakMap<readonly Move[], Map<Problem, [Fate, culprit?: string]>>()
+const judgesAfter = new WeakMap<readonly Move[], Map<readonly Problem[], Judge>>()
+
+type Judge = (leaving: string | undefined) => readonly Concern[]
 
 /** What clients feel now. The failures that a connection has shown come first. */
 export function listHurting({ problems, faults }: Cluster): readonly Problem[] {
@@ -41,18 +43,32 @@ export function listHurting({ problems, faults }: Cluster): readonly Problem[] {
  * @param moves where each VIP is after the event
  * @param leaving the real server that the event takes out
  */
-export function judgePresent(moves: readonly Move[], cluster: Cluster, leaving?: string): Concern[] {
+export function judgePresent(moves: readonly Move[], cluster: Cluster, leaving?: string): readonly Concern[] {
   const hurting = listHurting(cluster)
   if (hurting.length === 0) return []
+  const judges = judgesAfter.getOrInsertComputed(moves, () => new Map())
+  return judges.getOrInsertComputed(hurting, () => makeJudge(hurting, moves, cluster))(leaving)
+}
+
+/** All real servers that cause no problem get the same answer. */
+function makeJudge(hurting: readonly Problem[], moves: readonly Move[], cluster: Cluster): Judge {
   const next = new Map(moves.flatMap(({ vips, after }) => vips.map(vip => [vip, after] as const)))
-  const found = fatesAfter.getOrInsertComputed(moves, () => new Map())
-  const { lasts = [], unknown = [] } = Object.groupBy(hurting, each => {
-    const [fate, culprit] = found.getOrInsertComputed(each, () => [
-      findFate(each, next, cluster),
-      findCulprit(each, cluster),
-    ])
-    return leaving !== undefined && culprit === leaving ? 'cured' : fate
-  })
+  const fates = new Map(hurting.map(each => [each, findFate(each, next, cluster)]))
+  const byCulprit = Map.groupBy(hurting, each => findCulprit(each, cluster))
+  const judgeWithout = (cured: readonly Problem[]): Concern[] => {
+    const { lasts = [], unknown = [] } = Object.groupBy(hurting, each =>
+      cured.includes(each) ? 'cured' : (fates.get(each) ?? 'lasts'),
+    )
+    return describeRest(lasts, unknown, cluster)
+  }
+  const usual: Concern[] = judgeWithout([])
+  return leaving => {
+    const cured: Problem[] | undefined = leaving === undefined ? undefined : byCulprit.get(leaving)
+    return cured === undefined ? usual : judgeWithout(cured)
+  }
+}
+
+function describeRest(lasts: readonly Problem[], unknown: readonly Problem[], cluster: Cluster): Concern[] {
   const [first] = [...lasts, ...unknown]
   if (first === undefined) return []
   // A proxy without a back end still accepts connections, so no request may have failed.
@@ -150,8 +166,8 @@ function listRelated({ services: [service] = new Set() }: Problem, cluster: Clus
       (servers && service.servers.some(({ address }) => servers.has(cluster.index.nameOf(address)))) ??
       vips?.has(service.vip ?? '') ??
       (service.scheduler !== undefined || breaks.includes('arrival')))
-  const hurting = new Set(listHurting(cluster))
-  const isFelt = (each: Problem) => (each.place === 'real server' ? hurting.has(each) : doClientsNotice(each))
+  const isFelt = (each: Problem) =>
+    each.place === 'real server' ? listHurting(cluster).includes(each) : doClientsNotice(each)
   return cluster.problems.filter(
     each => each.place !== 'service' && each.shows !== 'answers' && isOnTheWay(each) && isFelt(each),
   )

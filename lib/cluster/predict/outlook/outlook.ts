@@ -84,7 +84,7 @@ function identify({ concern, isPlanned }: Sighting): string {
 function join(sightings: NonEmpty<Sighting>): Weakness {
   const [first] = sightings
   const conditions = [...new Set(sightings.map(({ prediction }) => prediction.condition))]
-  const about = joinAbout(sightings.map(({ concern }) => concern.about))
+  const about = joinAbout([...new Set(sightings.map(({ concern }) => concern.about))])
   return {
     ...first.concern,
     // A test compares the ids of all concerns with the rules.
