@@ -10,10 +10,15 @@ type Frozen<Value> = Value extends object ? { readonly [Key in keyof Value]: Fro
 /** The values of a schema, read-only at every depth. */
 export type TypeOf<Schema extends z.ZodType> = Frozen<z.output<Schema>>
 
+/** To compile a schema costs as much as reading about so many items. */
+const manyItems = 200
+
 const itemsOfLists = new WeakMap<z.core.$ZodType, z.ZodType>()
 
 /** Stops at the first invalid item. z.array() would keep an error for each, and a short answer can unpack to millions. */
 export function list<Item extends z.ZodType>(item: Item, most: number) {
+  let count = 0
+  let reader: Item = item
   const schema = z.unknown().transform((items, context): z.output<Item>[] => {
     const refuse = (message: string, path: PropertyKey[] = []): never => {
       context.issues.push({ code: 'custom', input: undefined, message, path })
@@ -26,7 +31,8 @@ export function list<Item extends z.ZodType>(item: Item, most: number) {
     }
     const valid: z.output<Item>[] = []
     for (const each of items) {
-      const read = item.safeParse(each)
+      if (++count === manyItems) reader = z.compile(item)
+      const read = reader.safeParse(each)
       if (!read.success) {
         const [issue] = read.error.issues
         const path: PropertyKey[] = [valid.length, ...(issue?.path ?? [])]
