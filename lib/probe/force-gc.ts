@@ -53,6 +53,12 @@ export function countGarbage(bytes: number): void {
   collect()
 }
 
+/** For the end of some work that has left tens of megabytes behind. */
+export function collectGarbage(): void {
+  collect ??= exposeCollector()
+  collect()
+}
+
 function exposeCollector(): NodeJS.GCFunction {
   process.getBuiltinModule('node:v8').setFlagsFromString('--expose-gc')
   return process.getBuiltinModule('node:vm').runInNewContext('gc')

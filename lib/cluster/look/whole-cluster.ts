@@ -1,6 +1,7 @@
 import { fewestFailures, sumPresent } from '../../balancers/traffic/traffic.ts'
 import { look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
+import { collectGarbage } from '../../probe/force-gc.ts'
 import { isStarved } from '../../probe/overload.ts'
 import { waitAtMost } from '../../probe/pause.ts'
 import { shareRoutes } from '../../probe/share-routes.ts'
@@ -42,6 +43,9 @@ const afterChecks = 4_000
 /** Seconds that the predictions for the largest clusters need. The alarms of a run matter more. */
 const forPredictions = 3
 
+/** The closed sockets of so many checks fill 20 MB, which the model can use again. */
+const manyReports = 300
+
 /** The checks for one state of knowledge about the directors. */
 interface Round {
   readonly gathered: Gathered
@@ -78,6 +82,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
     if (options.configuration) await survey.finish()
     const { plan, gathered: ofChecks } = await runRounds(survey, asking)
     if (plan === undefined) return { look: finish(ofChecks) }
+    if (ofChecks.reports.length >= manyReports) collectGarbage()
     const problem = options.configuration ? undefined : await findOwnOutage(ofChecks, context)
     if (problem !== undefined)
       return { look: finish({ problem, layout: emptyLayout(ofChecks.layout.name), reports: [], views: [] }) }
