@@ -17,7 +17,7 @@ const label = /^(?!-)[A-Za-z0-9_-]{1,63}(?<!-)$/
  * mistyped address, not a name.
  */
 export function parseHost(text: string): string | undefined {
-  const bare = /^\[(.*)\]$/.exec(text)?.[1]
+  const bare = text.startsWith('[') ? /^\[(.*)\]$/.exec(text)?.[1] : undefined
   const address = parseAddress(bare ?? text)
   if (address !== undefined) return bare !== undefined && address.family === 4 ? undefined : address.text
   const name = text.endsWith('.') ? text.slice(0, -1) : text
@@ -33,12 +33,20 @@ export function explainLongName(text: string): string | undefined {
 
 /** Reads `HOST`, `HOST:PORT`, `[IPV6]:PORT` or an IPv6 address without brackets. */
 export function parseEndpoint(text: string): Endpoint | undefined {
+  const colon: number = text.indexOf(':')
+  // Most endpoints are an IPv4 address with a port.
+  if (parseAddress(text.slice(0, Math.max(0, colon))) !== undefined)
+    return addPort(text.slice(0, colon), text.slice(colon + 1))
   const whole = parseHost(text)
   if (whole !== undefined) return { host: whole, port: undefined }
   const [, before = '', digits = ''] = /^(.*):(\d{1,5})$/s.exec(text) ?? []
   const host = before.includes(':') && !before.startsWith('[') ? undefined : parseHost(before)
-  const port = Number(digits)
-  return host === undefined || port < 1 || port > 65_535 ? undefined : { host, port }
+  return host === undefined ? undefined : addPort(host, digits)
+}
+
+function addPort(host: string, digits: string): Endpoint | undefined {
+  const port: number = /^\d{1,5}$/.test(digits) ? Number(digits) : 0
+  return port < 1 || port > 65_535 ? undefined : { host, port }
 }
 
 /** `192.0.2.10:80`, `[2001:db8::10]:80`, or only the host. `parseEndpoint` reads it back. */

@@ -163,8 +163,9 @@ export function group(text: Phrase, children: readonly Finding[], extras: Extras
 export function measure(text: Phrase, metric: Metric, extras: Extras = {}): Finding {
   const verdict = judgeMetric(metric)
   const broken = verdict === 'CRITICAL' ? metric.critical : verdict === 'WARNING' ? metric.warning : undefined
-  const expected = broken === undefined ? '' : `, expected ${describeRange(broken, metric.unit)}`
-  return state(verdict, say`${text}${expected}`, { ...extras, metrics: [metric, ...(extras.metrics ?? [])] })
+  const whole: Phrase =
+    broken === undefined ? text : say`${text}, expected ${describeRange(broken, metric.unit)}`
+  return state(verdict, whole, { ...extras, metrics: [metric, ...(extras.metrics ?? [])] })
 }
 
 /** All metrics of a tree, in its order. */

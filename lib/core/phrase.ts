@@ -18,23 +18,39 @@ export interface Placeholder {
 
 /** A template that keeps the placeholders of its values: say`keepalived is not running on ${thisHost}`. */
 export function say(texts: TemplateStringsArray, ...values: readonly (Phrase | number)[]): Phrase {
-  // Most values are plain, and flatMap() is slow.
-  if (values.every(isPlain)) return texts.reduce((sum, text, at) => `${sum}${values[at - 1] ?? ''}${text}`)
-  return joinPhrases(texts.flatMap((text, at) => [text, values[at] ?? '']))
-}
-
-function isPlain(phrase: Phrase | number): phrase is string | number {
-  return typeof phrase !== 'object'
+  const parts: Parts = []
+  // A large cluster makes tens of thousands of phrases, and flatMap() is slow.
+  texts.forEach((text, at) => {
+    append(parts, text)
+    append(parts, values[at] ?? '')
+  })
+  return toPhrase(parts)
 }
 
 export function joinPhrases(phrases: readonly (Phrase | number)[], separator = ''): Phrase {
-  const parts: (string | Placeholder)[] = []
-  for (const part of phrases.flatMap((each, at) => [at === 0 ? '' : separator, ...partsOf(each)])) {
-    const last = parts.at(-1)
-    if (typeof part === 'string' && typeof last === 'string') parts[parts.length - 1] = last + part
-    else if (part !== '') parts.push(part)
-  }
-  return parts.every(part => typeof part === 'string') ? parts.join('') : { parts }
+  const parts: Parts = []
+  phrases.forEach((phrase, at) => {
+    if (at > 0) append(parts, separator)
+    append(parts, phrase)
+  })
+  return toPhrase(parts)
+}
+
+type Parts = (string | Placeholder)[]
+
+/** Joins each text with the text before it. */
+function append(parts: Parts, phrase: Phrase | number | Placeholder): void {
+  const last = parts.at(-1)
+  if (typeof phrase !== 'object') {
+    if (typeof last === 'string') parts[parts.length - 1] = last + phrase
+    else if (phrase !== '') parts.push(String(phrase))
+  } else if ('parts' in phrase) for (const part of phrase.parts) append(parts, part)
+  else parts.push(phrase)
+}
+
+function toPhrase(parts: Parts): Phrase {
+  const [first = ''] = parts
+  return parts.length < 2 && typeof first === 'string' ? first : { parts }
 }
 
 /** Lists phrases in a sentence, as joinWords() lists words. */

@@ -371,9 +371,10 @@ const targetOptions = [
 export function describeTarget(call: Call): string {
   // A section stands for its options, which may be secret.
   const given = listGiven({ ...call, fileWords: [] })
-  const words = targetOptions.flatMap(option =>
-    given.flatMap(({ name, value }) => (name === option && value !== '' ? (value ?? name) : [])),
-  )
+  const words: string[] = given
+    .filter(({ name, value }) => targetOptions.includes(name) && value !== '')
+    .sort((one, other) => targetOptions.indexOf(one.name) - targetOptions.indexOf(other.name))
+    .map(({ name, value }) => value ?? name)
   return shorten(words.map(word => word.replace(/[?#;].*/s, '').replace(/\/\/.*@/s, '//')).join(' '), 200)
 }
 

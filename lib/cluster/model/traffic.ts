@@ -5,8 +5,15 @@ import type { Pool } from '../../balancers/tree.ts'
 import type { TrafficSetting } from '../wire/traffic.ts'
 import type { OwnTree, Parts } from './parts.ts'
 
+/** The rules and each output ask for these. */
+const knownActive = new WeakMap<Parts['trees'], readonly OwnTree[]>()
+
 /** Of each tree, only the websites and pools to which clients come now. */
-export function listActiveTrees({ trees, services, findDirector }: Parts): OwnTree[] {
+export function listActiveTrees(parts: Parts): readonly OwnTree[] {
+  return knownActive.getOrInsertComputed(parts.trees, () => selectActive(parts))
+}
+
+function selectActive({ trees, services, findDirector }: Parts): OwnTree[] {
   return trees.flatMap(tree => {
     const { director } = tree
     const held = new Set([
@@ -74,6 +81,7 @@ export function findLimits(
   settings: readonly TrafficSetting[] = [],
   ...places: readonly (readonly string[])[]
 ): TrafficLimits | undefined {
+  if (settings.length === 0) return defaultLimits
   const levels: TrafficSetting[][] = [...places, [undefined]].map((names: readonly (string | undefined)[]) =>
     settings.filter(({ of }) => names.includes(of)),
   )

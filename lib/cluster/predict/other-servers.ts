@@ -12,12 +12,16 @@ export function hasKeepalived(director: Director | undefined): boolean {
   return director?.description?.withoutKeepalived === undefined
 }
 
+/** Each failure asks for these. */
+const knownOthers = new WeakMap<Cluster['services'], readonly Service[]>()
+
 /** The virtual servers of a real server that keepalived does not provide. */
 export function listOtherServices({ services }: Cluster, { addresses }: Subject): Service[] {
-  return services.filter(
-    ({ origin, isUnused, servers }) =>
-      origin !== undefined && !isUnused && servers.some(({ address }) => addresses.includes(address)),
-  )
+  return knownOthers
+    .getOrInsertComputed(services, () =>
+      services.filter(({ origin, isUnused }) => origin !== undefined && !isUnused),
+    )
+    .filter(({ servers }) => servers.some(({ address }) => addresses.includes(address)))
 }
 
 /** Whether a dead server keeps its clients. A rules file rarely has a program beside it, so the prediction assumes none. */

@@ -13,6 +13,7 @@ export interface Placement {
  * its sorry server. Returns the address of that server for each director, or undefined unless all have one.
  */
 export function listOwnServers(placements: readonly Placement[]): string[] | undefined {
+  if (!placements.every(hasOwnServer)) return undefined
   const own: string[] = placements.flatMap((placement, at) => {
     const others = new Set(placements.toSpliced(at, 1).flatMap(({ block }) => listAddresses(block)))
     return (
@@ -22,8 +23,12 @@ export function listOwnServers(placements: readonly Placement[]): string[] | und
   return placements.length > 1 && own.length === placements.length ? own : undefined
 }
 
+function hasOwnServer(placement: Placement): boolean {
+  return listAddresses(placement.block).some(each => isOwnServer(each, placement))
+}
+
 function listAddresses({ realServers, sorryServer }: DescribedVirtualServer): string[] {
-  return [...realServers, sorryServer ?? []].flat().map(({ address }) => address)
+  return (sorryServer ? [...realServers, sorryServer] : realServers).map(({ address }) => address)
 }
 
 /** Files seldom show the address of their host. But notify_down shows that the only real server is meant to move the VIP. */

@@ -113,7 +113,7 @@ async function shutDown(socket: Socket, lastWords?: string | Buffer): Promise<vo
   if (socket.writable && 'encrypted' in socket) socket.end('')
   else if (socket.writable) socket.end()
   await read(socket, lastWords || 'encrypted' in socket ? waits.answer : waits.close, () => false)
-  disconnect(socket)
+  socket.destroy()
 }
 
 /** Reads until `isEnough` is true. It must not keep the part. */

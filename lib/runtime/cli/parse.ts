@@ -90,11 +90,16 @@ function scan(table: Table, argv: readonly string[], positional: string | undefi
 
 /** Word processors and web pages replace `-` and `--`. */
 function hasOddDash(table: Table, word: string): boolean {
+  if (isAscii(word)) return false
   const [written = ''] = word.split('=', 1)
   const plain: string = written.replace(/[\u2010-\u2015\u2212\uff0d]/g, '-')
   if (plain === written || !plain.startsWith('-')) return false
   const name: string = plain.replace(/^-+/, '')
   return listFitting(table, name).length > 0 || Object.values(table).some(({ short }) => short === name)
+}
+
+function isAscii(word: string): boolean {
+  return Buffer.byteLength(word) === word.length
 }
 
 function asPositional(word: string, positional: string | undefined): GivenOption {
@@ -188,7 +193,7 @@ function scanShort(table: Table, word: string, words: string[]): GivenOption[] {
   const given: GivenOption[] = []
   for (let at = 1; at < word.length; at++) {
     const letter = word[at] ?? ''
-    const name = indexTable(table).names.find(each => table[each]?.short === letter)
+    const name = indexTable(table).byLetter.get(letter)
     if (name === undefined) throw new Mistake(unknownLetter(table, word, letter))
     const type = table[name]?.type
     if (type === 'flag' || type === 'count') {
@@ -255,7 +260,7 @@ function assign<T extends Table>(table: T, given: readonly GivenOption[]): Value
   const usesOf = Map.groupBy(given, ({ name }) => name)
   const { names, unused } = indexTable(table)
   const values: Record<string, unknown> = { ...unused }
-  for (const name of names) {
+  for (const name of names.filter(each => usesOf.has(each))) {
     const [uses, option] = [usesOf.get(name), table[name]]
     if (uses === undefined || option === undefined) continue
     const found: unknown = gathered[name]
@@ -268,6 +273,7 @@ function assign<T extends Table>(table: T, given: readonly GivenOption[]): Value
 /** The names of a table, and the values of its options if they are not used. */
 interface Index {
   readonly names: readonly string[]
+  readonly byLetter: ReadonlyMap<string | undefined, string>
   readonly unused: Readonly<Record<string, unknown>>
 }
 
@@ -277,7 +283,9 @@ const indexes = new WeakMap<Table, Index>()
 function indexTable(table: Table): Index {
   return indexes.getOrInsertComputed(table, () => {
     const unused = Object.entries(table).map(([name, option]) => [name, readValue(option, [], name, 0)])
-    return { names: Object.keys(table), unused: Object.fromEntries(unused) }
+    const names: string[] = Object.keys(table)
+    const byLetter = new Map(names.toReversed().map(name => [table[name]?.short, name]))
+    return { names, byLetter, unused: Object.fromEntries(unused) }
   })
 }
 

@@ -26,7 +26,7 @@ export function collectEvidence(snapshot: Snapshot, parts: Parts): Evidence {
   const findHolder = (vip: string | undefined): string | undefined => findOnlyHolder(parts.findVip(vip))
   const sources: HostSource[] = listHostSources(snapshot, parts)
   const listFailures = indexFailures(sources, parts)
-  const active: OwnTree[] = listActiveTrees(parts)
+  const active: readonly OwnTree[] = listActiveTrees(parts)
   const readTrees = (
     trees: readonly OwnTree[],
     list: (tree: OwnTree, context: TrafficContext) => KeyedEntry[],

@@ -34,8 +34,12 @@ function groupActivePlaces(cluster: Cluster, subject: Subject): NonEmpty<Placed>
 /** The simulation knows the schedulers, quorums and connections of IPVS. For any other balancer, the tree is enough. */
 export function loseSubject(cluster: Cluster, subject: Subject): ServiceCourse[] {
   const isGone = isPartOf(subject)
-  const memberships: Membership[] = listMemberships(cluster, subject).filter(
-    ({ pool }) => !cluster.unusedPools.includes(pool.name),
+  // Only a proxy or a pool with a leader needs them.
+  const memberships: Membership[] = listMemberships(
+    cluster,
+    subject,
+    ({ tree, pool }) =>
+      Boolean(tree.balancer.proxy || pool.needs === 'leader') && !cluster.unusedPools.includes(pool.name),
   )
   const play = (place: Placed): ServiceCourse => {
     const course: ServiceCourse = loseServer(

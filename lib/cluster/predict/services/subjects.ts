@@ -89,7 +89,11 @@ export function listActive(cluster: Cluster, key: string): string[] {
 }
 
 /** On all directors whose keepalived may run. */
-export function listMemberships(cluster: Cluster, subject: Subject): Membership[] {
+export function listMemberships(
+  cluster: Cluster,
+  subject: Subject,
+  isSelected: (entry: Entry) => boolean = () => true,
+): Membership[] {
   const entries = indexEntries(cluster)
   const { alive } = knownHolders.getOrInsertComputed(cluster.situation, indexHolders)
   const isRunning = (director: string): boolean => alive.some(({ name }) => name === director)
@@ -97,22 +101,24 @@ export function listMemberships(cluster: Cluster, subject: Subject): Membership[
     name => entries.get(name) ?? [],
   )
   const isOwn = isPartOf(subject)
-  return groupAlike(all, ({ pool }) => pool).flatMap(([{ tree, pool }]): Membership | [] => {
-    const findRole = (key: string): 'active' | 'unseen' | 'idle' => {
-      const holders: string[] = listActive(cluster, key)
-      const shown: string[] = cluster.index
-        .findServices(key)[0]
-        ?.branches.map(({ director }) => director) ?? [tree.director]
-      if (holders.length === 0) return shown.find(isRunning) === tree.director ? 'active' : 'idle'
-      if (holders[0] === tree.director) return 'active'
-      return !shown.includes(holders[0] ?? '') && shown[0] === tree.director ? 'unseen' : 'idle'
-    }
-    const { active = [], unseen = [] } = Object.groupBy(pool.services, findRole)
-    const own: Server[] = pool.servers.filter(isOwn)
-    return own.length > 0 && (isRunning(tree.director) || unseen.length > 0)
-      ? { tree, pool, own, active, unseen }
-      : []
-  })
+  return groupAlike(all.filter(isSelected), ({ pool }) => pool).flatMap(
+    ([{ tree, pool }]): Membership | [] => {
+      const findRole = (key: string): 'active' | 'unseen' | 'idle' => {
+        const holders: string[] = listActive(cluster, key)
+        const shown: string[] = cluster.index
+          .findServices(key)[0]
+          ?.branches.map(({ director }) => director) ?? [tree.director]
+        if (holders.length === 0) return shown.find(isRunning) === tree.director ? 'active' : 'idle'
+        if (holders[0] === tree.director) return 'active'
+        return !shown.includes(holders[0] ?? '') && shown[0] === tree.director ? 'unseen' : 'idle'
+      }
+      const { active = [], unseen = [] } = Object.groupBy(pool.services, findRole)
+      const own: Server[] = pool.servers.filter(isOwn)
+      return own.length > 0 && (isRunning(tree.director) || unseen.length > 0)
+        ? { tree, pool, own, active, unseen }
+        : []
+    },
+  )
 }
 
 /** The websites that lead to a pool. The key is absent if none has a name. */

@@ -42,7 +42,7 @@ export function abbreviateRates(rates: Rates | undefined): string[] {
 
 /** The numbers of each website, pool and server. Pools with failures come first. */
 export function listRateLines(cluster: Parts): string[] {
-  const trees: OwnTree[] = listActiveTrees(cluster)
+  const trees: readonly OwnTree[] = listActiveTrees(cluster)
   const findSharing = indexSharing(trees.flatMap(({ pools }) => pools))
   const lines: string[] = trees.flatMap(tree => describeTree(tree, findSharing))
   const rest: number = lines.length - mostLines

@@ -22,13 +22,19 @@ export function unpack(packed: string): string {
     const bytes = Buffer.from(packed, 'base64')
     const text = brotliDecompressSync(bytes, { maxOutputLength: limits.bytes }).toString()
     // Each object costs far more memory than its two characters.
-    if (text.matchAll(/[[{]/g).drop(limits.objects).next().done) return text
+    if (countCharacter('[', text) + countCharacter('{', text) <= limits.objects) return text
   } catch (error) {
     if (Object(error).code !== 'ERR_BUFFER_TOO_LARGE') throw error
   }
   throw new TooLarge(
     `its description is larger than the limit of ${formatSize(limits.bytes)} or ${formatCount(limits.objects)} objects`,
   )
+}
+
+function countCharacter(character: string, text: string): number {
+  let count = 0
+  for (let at = text.indexOf(character); at >= 0; at = text.indexOf(character, at + 1)) count++
+  return count
 }
 
 /** The line of a mark counts from the mark before it, or from that of the last tracker of the same kind. */

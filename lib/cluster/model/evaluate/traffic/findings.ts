@@ -29,7 +29,7 @@ import {
 /** @param unseen the services whose alarm has lost its source */
 export function listFindings(facts: Facts, unseen: ReadonlySet<string>): TrafficFinding[] {
   const runs: EarlierRuns = readEarlierRuns(facts.snapshot, unseen)
-  const trees: OwnTree[] = listActiveTrees(facts)
+  const trees: readonly OwnTree[] = listActiveTrees(facts)
   const failed: TrafficFinding[] = trees.flatMap(tree => judgeTree(tree, 'failed', runs))
   // A short burst of failures must not end an alarm about slow answers.
   const isShown = ({ tree, pool, sighting }: TrafficFinding): boolean =>
