@@ -18,9 +18,9 @@ import type { Run } from '../../support/binary.ts'
 import { isAlive } from '../../support/process.ts'
 import { buildFolder, built } from './build.ts'
 import { bringKeepalived } from './keepalived.ts'
-import { chooseProcessor } from './processor.ts'
+import { chooseProcessor, sumCpuSeconds } from './processor.ts'
 import { bundlePrograms, scripts } from './programs.ts'
-import { compileServer, compileShim } from './shim.ts'
+import { compileProgram, compileShim } from './shim.ts'
 
 const dist = fileURLToPath(new URL('../../../dist', import.meta.url))
 
@@ -39,6 +39,8 @@ export interface Guest extends AsyncDisposable {
   startAgent(host: string): void
   /** Runs a check in the agent of a host, as nobody. The first word is the name of the check. */
   ask(host: string, words: readonly string[], seconds?: number): Promise<Run>
+  /** What it has cost this machine so far. Its own kernel also counts the time in which it had no processor. */
+  readCpuSeconds(): number
 }
 
 interface Waiting {
@@ -83,7 +85,7 @@ export async function bootGuest(options: GuestOptions = {}): Promise<Guest> {
   await keepDist(join(folder, 'dist'))
   for (const name of ['fork', 'clock'] as const)
     copyFileSync(await compileShim(name), join(folder, `${name}.so`))
-  copyFileSync(await compileServer(), join(folder, 'server'))
+  copyFileSync(await compileProgram('server'), join(folder, 'server'))
   await bringKeepalived(join(folder, 'keepalived'))
   const shim = await compileShim('ptrace')
   const child = start(folder, shim, processor, options)
@@ -172,7 +174,8 @@ export async function bootGuest(options: GuestOptions = {}): Promise<Guest> {
     startAgent(host)
     return run(`${host}.agent`, JSON.stringify(words), seconds)
   }
-  return { run, startAgent, ask, [Symbol.asyncDispose]: dispose }
+  const readCpuSeconds = (): number => sumCpuSeconds(child.pid)
+  return { run, startAgent, ask, readCpuSeconds, [Symbol.asyncDispose]: dispose }
 }
 
 /**

@@ -14,14 +14,14 @@ export function compileShim(name: 'ptrace' | 'fork' | 'clock'): Promise<string> 
   return compile(name, '.so', ['-shared'])
 }
 
-/** Compiles the service of the real servers with the libraries of the guest, and returns its path. */
-export function compileServer(): Promise<string> {
+/** Compiles a program with the libraries of the guest, and returns its path. */
+export function compileProgram(name: 'server' | 'handshakes'): Promise<string> {
   const libraries = [
     'usr/lib/x86_64-linux-gnu/libssl.so.3',
     'usr/lib/x86_64-linux-gnu/libcrypto.so.3',
     'lib/x86_64-linux-gnu/libc.so.6',
   ]
-  return compile('server', '', ['-nostdlib', ...libraries.map(each => join(built.root, each))])
+  return compile(name, '', ['-nostdlib', ...libraries.map(each => join(built.root, each))])
 }
 
 /**
