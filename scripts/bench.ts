@@ -6,10 +6,12 @@ import { parseArgs, promisify } from 'node:util'
 import { findProgram } from '../lib/probe/programs/command.ts'
 import { stayOffline } from '../test/support/offline.ts'
 import { commandsOf, type Plan, planBench } from './bench/commands.ts'
+import { benchConnections } from './bench/connections.ts'
 import { measureFootprint } from './bench/footprint/measure.ts'
 import { type Footprints, renderFootprint } from './bench/footprint/report.ts'
 import { allVariants, manyClusters, type Variant } from './bench/footprint/variants.ts'
-import { launch } from './bench/launch.ts'
+import { measureLarge } from './bench/large.ts'
+import { type Command, launch } from './bench/launch.ts'
 import { measureUnderNagios, type Served, services } from './bench/nagios.ts'
 import {
   type Costs,
@@ -25,7 +27,7 @@ import {
 import type { Scale } from './bench/scale.ts'
 import type { Ports } from './bench/servers.ts'
 import { measureStatus } from './bench/status.ts'
-import { judgeStatus, renderStatus } from './bench/status-report.ts'
+import { judgeStatus, renderStatus, type Timing } from './bench/status-report.ts'
 import { benchWebsites } from './bench/websites.ts'
 import { benchWhatIf } from './bench/what-if.ts'
 
@@ -33,13 +35,18 @@ const help = `npm run bench [-- OPTIONS]
 
 Prints what start-up and a check cost, as ratios from one run. It takes about twenty minutes; leave the machine alone.
 
-  --rounds N   rounds after the warm-up, 31 by default, 201 with --short
-  --short      only the targets for TCP and HTTP, in about six minutes
-  --status     only the time to the answer of lvs-checks status, in under two minutes; needs root
-  --what-if    only the time for every single failure of a large cluster, in half a minute
-  --websites   only the time of lvs-checks status for 300 websites and for one, in a minute; needs root
-  --footprint  only what monitoring costs the directors and the monitoring host, in 20 minutes; needs root
-  --help       this text
+  --rounds N     rounds after the warm-up, 31 by default, 201 with --short
+  --help         this text
+
+Only one part:
+  --single       a single check of TCP or HTTP, in 20 seconds
+  --short        the targets for TCP and HTTP, also under Nagios, in about six minutes
+  --status       the time to the answer of lvs-checks status, in about a minute; needs root
+  --large        the same for 2,000 real servers, beside the last release, in a minute; needs root, and takes --release
+  --connections  the six checks with 1,000 and with 100,000 connections of IPVS, in about a minute; needs the lab
+  --what-if      the time for every single failure of a large cluster, in half a minute
+  --websites     the time of lvs-checks status for 300 websites and for one, in a minute; needs root
+  --footprint    what monitoring costs the directors and the monitoring host, in 20 minutes; needs root
 
 With --footprint:
   --only NAME      only this variant and the idle hosts; repeatable:
@@ -47,6 +54,16 @@ With --footprint:
   --minutes N      the length of the window, 10 by default; that of many clusters is at most 2
   --release FILE   the built program of release 0.12.0; by default, the first run builds it from git
 `
+const parts = [
+  'single',
+  'short',
+  'status',
+  'large',
+  'connections',
+  'what-if',
+  'websites',
+  'footprint',
+] as const
 const script = (name: string) => fileURLToPath(new URL(`bench/${name}`, import.meta.url))
 
 stayOffline()
@@ -56,8 +73,11 @@ async function main(words: string[]): Promise<number> {
   try {
     const options = {
       rounds: { type: 'string' },
+      single: { type: 'boolean', default: false },
       short: { type: 'boolean', default: false },
       status: { type: 'boolean', default: false },
+      large: { type: 'boolean', default: false },
+      connections: { type: 'boolean', default: false },
       'what-if': { type: 'boolean', default: false },
       websites: { type: 'boolean', default: false },
       footprint: { type: 'boolean', default: false },
@@ -69,18 +89,20 @@ async function main(words: string[]): Promise<number> {
     const { values } = parseArgs({ args: words, options })
     const rounds = Number(values.rounds ?? (values.short ? 201 : 31))
     if (!Number.isInteger(rounds) || rounds < 3) throw new Error(`--rounds ${values.rounds}: use 3 or more`)
-    if (values.short && values.status) throw new Error('use only one of --short and --status')
-    if (values['what-if'] && (values.short || values.status)) throw new Error('use --what-if alone')
-    if (values.websites && words.length > 1) throw new Error('use --websites alone')
-    if (values.footprint && (values.short || values.status || values['what-if']))
-      throw new Error('use --footprint without --short, --status and --what-if')
-    if (!values.footprint && (values.only ?? values.minutes ?? values.release) !== undefined)
-      throw new Error('--only, --minutes and --release require --footprint')
+    const chosen: string[] = parts.filter(name => values[name])
+    if (chosen.length > 1) throw new Error(`use only one of --${chosen.join(' and --')}`)
+    if (!values.footprint && (values.only ?? values.minutes) !== undefined)
+      throw new Error('--only and --minutes require --footprint')
+    if (!values.footprint && !values.large && values.release !== undefined)
+      throw new Error('--release requires --footprint or --large')
     if (values.help) process.stdout.write(help)
     else if (values['what-if']) process.stdout.write(benchWhatIf())
     else if (values.websites) process.stdout.write(await benchWebsites())
     else if (values.footprint) await benchFootprint(values)
-    else if (values.status) await benchStatus()
+    else if (values.status) await benchStatus(measureStatus)
+    else if (values.large) await benchStatus(() => measureLarge(values.release))
+    else if (values.connections) process.stdout.write(await benchConnections())
+    else if (values.single) process.stdout.write(await benchSingle(rounds))
     else process.stdout.write(await (values.short ? benchShort : bench)(rounds))
     return 0
   } catch (error) {
@@ -96,10 +118,9 @@ function describeMachine(): string {
   return `${new Date().toISOString().slice(0, 10)}, ${cpus().length} x ${processor?.model.trim()}, Linux ${release().split('.', 2).join('.')}, Node ${process.version}, load ${load.toFixed(1)} at the start.`
 }
 
-async function benchStatus(): Promise<void> {
+async function benchStatus(measure: () => Promise<Timing[]>): Promise<void> {
   const machine = describeMachine()
-  const timings = await measureStatus()
-  if (typeof timings === 'string') throw new Error(timings)
+  const timings: Timing[] = await measure()
   const verdicts = [...renderTable(['call', 'target', 'measured', 'reached?'], []), ...judgeStatus(timings)]
   const lines: string[] = [`Measured on ${machine}`, '', ...renderStatus(timings), '', ...verdicts]
   process.stdout.write(`${lines.join('\n')}\n`)
@@ -141,17 +162,32 @@ async function bench(rounds: number): Promise<string> {
   }
 }
 
-async function benchShort(rounds: number): Promise<string> {
+async function benchSingle(rounds: number): Promise<string> {
   const { ports, stop } = await startServers()
   try {
-    const all: Plan = planBench(ports)
-    const checks = all.checks.filter(({ ours }) => ours.title in cpuTargets)
-    const costs: Costs = await launch([all.floor, ...checks.map(({ ours }) => ours)], rounds)
-    const served = findProgram('nagios4') === undefined ? [] : await measureUnderNagios(checks, true)
-    return `${renderTargets({ ...all, starts: [], checks }, costs, served).join('\n')}\n`
+    const plan: Plan = selectTargets(planBench(ports))
+    const checks: Command[] = plan.checks.flatMap(({ ours, peers }) => [ours, ...peers])
+    const costs: Costs = await launch([plan.floor, ...checks], rounds)
+    return `${[...renderBeside(plan, costs), '', ...renderTargets(plan, costs)].join('\n')}\n`
   } finally {
     stop()
   }
+}
+
+async function benchShort(rounds: number): Promise<string> {
+  const { ports, stop } = await startServers()
+  try {
+    const plan: Plan = selectTargets(planBench(ports))
+    const costs: Costs = await launch([plan.floor, ...plan.checks.map(({ ours }) => ours)], rounds)
+    const served = findProgram('nagios4') === undefined ? [] : await measureUnderNagios(plan.checks, true)
+    return `${renderTargets(plan, costs, served).join('\n')}\n`
+  } finally {
+    stop()
+  }
+}
+
+function selectTargets(plan: Plan): Plan {
+  return { ...plan, starts: [], checks: plan.checks.filter(({ ours }) => ours.title in cpuTargets) }
 }
 
 async function startServers(): Promise<{ ports: Ports; stop(): void }> {

@@ -75,6 +75,7 @@ function serviceLines(ports: Ports): Line[] {
   const trust = `--ca-cert=${ports.authority}`
   return [
     line('TCP', `check_vip_service --tcp ${tcp}`, `check_tcp ${tcp}`),
+    line('TCP with -e', `check_vip_service --tcp ${tcp} -e 220`, `check_tcp ${tcp} -e 220`),
     line(
       'HTTP',
       `check_vip_service ${at(ports.http)}`,

@@ -80,7 +80,7 @@ export function renderFigures(plan: Plan, costs: Costs): string[] {
 }
 
 /** The targets for the CPU time of a single start, as multiples of an idle Node. */
-export const cpuTargets: Readonly<Record<string, number>> = { TCP: 1.35, HTTP: 1.65 }
+export const cpuTargets: Readonly<Record<string, number>> = { TCP: 1.35, 'TCP with -e': 1.35, HTTP: 1.65 }
 /** The same for the wall time. */
 const wallTargets: Readonly<Record<string, number>> = {
   'keepalived.conf, 40 real servers': 1.6,

@@ -3,10 +3,12 @@ import { renderTable } from './report.ts'
 /** What `lvs-checks status` costs on the monitoring host in one case. */
 export interface Timing {
   readonly title: string
-  readonly target?: { readonly seconds: number; readonly megabytes?: number }
+  readonly target?: Partial<Pick<Timing, 'seconds' | 'megabytes' | 'share'>>
   readonly seconds: number
   readonly cpuSeconds: number
   readonly megabytes: number
+  /** Its CPU time, divided by that of the last release. */
+  readonly share?: number
 }
 
 export function renderStatus(timings: readonly Timing[]): string[] {
@@ -27,8 +29,9 @@ export function judgeStatus(timings: readonly Timing[]): string[] {
       : [
           `| status, ${title} | ≤ ${limit} | ${measured.toFixed(digits)} | ${measured <= limit ? 'yes' : 'no'} |`,
         ]
-  return timings.flatMap(({ title, target, seconds, megabytes }) => [
+  return timings.flatMap(({ title, target, seconds, megabytes, share = Number.NaN }) => [
     ...judge(`${title}, seconds`, target?.seconds, seconds, 2),
     ...judge(`${title}, peak MB`, target?.megabytes, megabytes, 0),
+    ...judge(`${title}, CPU / last release`, target?.share, share, 2),
   ])
 }

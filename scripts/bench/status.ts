@@ -1,6 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { makeLargeSite } from '../../test/cluster/large-site.ts'
 import { builtChecks } from '../../test/integration/monitoring-systems/nagios.ts'
 import { makeScene, type Scene, serve, stopServing } from '../../test/integration/monitoring-systems/scene.ts'
 import type { Host } from '../../test/support/hosts/host.ts'
@@ -20,22 +19,12 @@ import { median } from './statistics.ts'
 import type { Timing } from './status-report.ts'
 
 /** What a run must report, and how fast. A quick but wrong answer fails the benchmark. */
-interface Case extends Pick<Timing, 'title' | 'target'> {
+export interface Case extends Pick<Timing, 'title' | 'target'> {
   readonly answer: RegExp
 }
 
 const healthy = /^shop is OK/
 const healthyRounds = 5
-
-/** Measures `lvs-checks status` against hosts in namespaces. Returns what this machine lacks for that, as a sentence. */
-export async function measureStatus(): Promise<Timing[] | string> {
-  return (
-    describeMissing([...sshNeeds, 'nrpe', 'keepalived', 'arping', 'ndisc6', 'nft', 'time']) ?? [
-      ...(await measurePair()),
-      ...(await measureLarge()),
-    ]
-  )
-}
 
 /** @param isFirst the monitoring host knows no description of the directors yet */
 function makeCommand(site: string, isFirst: boolean, ...options: readonly string[]): string[] {
@@ -51,7 +40,7 @@ function makeCommand(site: string, isFirst: boolean, ...options: readonly string
   ]
 }
 
-function summarize({ answer, ...timing }: Case, runs: readonly Measured[]): Timing {
+export function summarize({ answer, ...timing }: Case, runs: readonly Measured[]): Timing {
   const wrong = runs.find(({ stdout }) => !answer.test(stdout))
   if (wrong !== undefined) throw new Error(`${timing.title}: expected ${answer}, but got:\n${wrong.stdout}`)
   const middle = (what: 'seconds' | 'cpuSeconds' | 'megabytes') => median(runs.map(run => run[what]))
@@ -64,7 +53,10 @@ function summarize({ answer, ...timing }: Case, runs: readonly Measured[]): Timi
   }
 }
 
-async function measurePair(): Promise<Timing[]> {
+/** Measures `lvs-checks status` against a pair in namespaces. */
+export async function measureStatus(): Promise<Timing[]> {
+  const missing = describeMissing([...sshNeeds, 'nrpe', 'keepalived', 'arping', 'ndisc6', 'nft', 'time'])
+  if (missing !== undefined) throw new Error(missing)
   await using scene = await makeScene()
   await prepareScene(scene)
   const { d1, d2, r1, m } = scene.lan
@@ -135,18 +127,8 @@ async function prepareScene({ lan, siteFile }: Scene): Promise<void> {
 }
 
 /** @param packets a condition of nftables */
-async function drop(host: Host, packets: string): Promise<void> {
+export async function drop(host: Host, packets: string): Promise<void> {
   await host.shell(
     `nft 'table inet silence { chain input { type filter hook input priority 0; ${packets} drop; }; }'`,
   )
-}
-
-async function measureLarge(): Promise<Timing[]> {
-  await using large = await makeLargeSite()
-  const time = async (each: Case) => summarize(each, [await large.measure(makeCommand(large.site, false))])
-  const first: Timing = await time({ title: 'large cluster, healthy, first run', answer: healthy })
-  await drop(large.server, 'ip daddr 198.51.100.0/23')
-  const target = { seconds: 12, megabytes: 300 }
-  const answer = /^shop is CRITICAL: .*(?:499 more|500) services/
-  return [first, await time({ title: 'large cluster, all VIPs silent', target, answer })]
 }

@@ -173,11 +173,12 @@ describe('large clusters', () => {
 })
 
 test('a timing of status is shown, and compared with each of its targets', () => {
-  const target = { seconds: 12, megabytes: 300 }
-  const timing = { title: 'large', target, seconds: 9, cpuSeconds: 7, megabytes: 310 }
+  const target = { seconds: 12, megabytes: 300, share: 0.5 }
+  const timing = { title: 'large', target, seconds: 9, cpuSeconds: 7, megabytes: 310, share: 0.7 }
   expect(renderStatus([timing]).at(-1)).toBe('| large | 9.0 | 7.0 | 310 |')
   expect(judgeStatus([timing])).toEqual([
     '| status, large, seconds | ≤ 12 | 9.00 | yes |',
     '| status, large, peak MB | ≤ 300 | 310 | no |',
+    '| status, large, CPU / last release | ≤ 0.5 | 0.70 | no |',
   ])
 })
