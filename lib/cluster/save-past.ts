@@ -20,6 +20,7 @@ export async function savePast(
     run: { began, ended, active },
     list,
     failovers: continueFailovers(snapshot, cluster),
+    terms: cluster.terms,
   })
   const whole: Snapshot = await rememberSettings(snapshot, key, probes, cluster)
   return isSaved ? whole : { ...whole, hasNoStore: true }

@@ -6,6 +6,7 @@ import { findOutputs, findPlace, findShared, readMoment, type SharedFile, share 
 import { keepCluster } from './model/cluster.ts'
 import { askingOptions, type ClusterOptions, isService } from './site/options/options.ts'
 import { expandWords } from './site/options/typed-words.ts'
+import { hasTakenOver } from './wire/handover.ts'
 import type { Snapshot } from './wire/look.ts'
 
 /** These options change what a run asks or finds. Services with other values get a look of their own. */
@@ -41,7 +42,8 @@ async function readLook(
   if (shared === undefined) return undefined
   const [compared = ''] = shared.text.split(' ', 1)
   const saved: Snapshot | undefined = readOwnLook(shared.text.slice(compared.length))
-  if (saved === undefined) return undefined
+  // Only a look of its own continues what another node has handed over.
+  if (saved === undefined || !hasTakenOver(saved.sightings, options)) return undefined
   const look: Snapshot = { ...saved, isLate: undefined, age: shared.age }
   return options.configuration ? selectConfiguration(look, Number(compared)) : addDowntimes(look, options)
 }

@@ -75,7 +75,7 @@ export interface Finding {
   readonly observed?: Observed
   /** One or two things to do. Shown for problems and advice. */
   readonly actions?: readonly Action[]
-  /** The last line of the output, which the monitoring system passes to the next run. Only the root has it. */
+  /** The last lines of the output, which the monitoring system passes to the next run. Only the root has it. */
   readonly memory?: string
   /** What the check could not check, unless a statement reports it. Only the root has it. */
   readonly unchecked?: readonly Gap[]

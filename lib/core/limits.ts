@@ -13,6 +13,8 @@ export const limits = {
   /** Of one cluster: the requests to websites, and the sightings of each kind. */
   visits: 10_000,
   sightings: 1_000,
+  /** Characters that a service hands over to another node of Icinga 2. */
+  handover: 16_000,
   /** The services and the servers that a stored alarm names. */
   partsOfAlarm: 50,
   /** The log of keepalived: the lines of one call of journalctl, which fit into its output; the calls; the bytes at the end of its files. */

@@ -1,54 +1,23 @@
-import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { publishPool } from '../../lib/balancers/program.ts'
-import type { SourceReport } from '../../lib/balancers/source.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
-import { fix } from '../../lib/core/action.ts'
-import { makePool } from '../balancers/trees.ts'
 import { openLook } from '../lab/runner/look-files.ts'
 import { deafProbes, makeStore } from '../support/probes.ts'
 import { playRun } from './next-run.ts'
 import { Monitor } from './pager/monitor.ts'
 import { withPorts } from './pager/support.ts'
 import { reportOf, show, withReports } from './support.ts'
-
-const pair: Snapshot = openLook(
-  readFileSync(`${import.meta.dirname}/../fixtures/proxy/look-both-up.json`, 'utf8'),
-)
-const services: string[] = ['TCP 192.0.2.10:80', 'TCP 192.0.2.10:443']
-const log: SourceReport = { name: 'the log of HAProxy', isReadable: true }
-const statistics: SourceReport = { name: 'the statistics of HAProxy', isReadable: true }
-const denied: SourceReport = {
-  ...log,
-  isReadable: false,
-  reason: 'permission denied',
-  actions: [fix('Allow it', 'chmod g+r /log')],
-}
-
-/** The recorded pair, whose directors both report these sources. The MASTER d1 has 200 requests with so many failures. */
-function withSources(sources: readonly SourceReport[], failed?: number): Snapshot {
-  const stretch = {
-    seconds: 60,
-    requests: 200,
-    failed: failed ?? 0,
-    failure: { kind: 'status', code: 500 },
-  } as const
-  const traffic = [{ source: 'log', stretches: [0, 60, 120].map(age => ({ ...stretch, age })) }] as const
-  const websites = [{ names: [], services, routes: [{ pool: 'shop' }] }]
-  const views = pair.views.map(view => {
-    const more = view.host === 'd1' && failed !== undefined ? { traffic } : {}
-    const pools = [
-      publishPool(makePool('shop', services, [{}, {}], { hadServer: true, hadClient: true, ...more })),
-    ]
-    return { ...view, programs: view.programs?.map(each => ({ ...each, websites, pools, sources })) }
-  })
-  return { ...pair, views }
-}
-
-const healthy: Snapshot = withSources([log, statistics], 0)
-const failing: Snapshot = withSources([log, statistics], 150)
-const lost: Snapshot = withSources([denied, statistics])
+import {
+  denied,
+  failing,
+  healthy,
+  log,
+  lost,
+  pair,
+  services,
+  statistics,
+  withSources,
+} from './with-sources.ts'
 
 /** Both services of a monitoring host, with one run in each minute. */
 class Watch {

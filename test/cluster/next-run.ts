@@ -1,4 +1,5 @@
 import { loadSightings, type SightingOptions } from '../../lib/cluster/look/sightings.ts'
+import { takeOver } from '../../lib/cluster/look/take-over.ts'
 import { keepCluster } from '../../lib/cluster/model/cluster.ts'
 import { savePast } from '../../lib/cluster/save-past.ts'
 import { clusterOptions } from '../../lib/cluster/site/options/options.ts'
@@ -14,6 +15,7 @@ export async function playRun(
   given: Partial<SightingOptions> = {},
 ): Promise<Snapshot> {
   const options = { ...defaultsOf({ ...commonOptions, ...clusterOptions }), site: '/shop.yaml', ...given }
-  const snapshot: Snapshot = { ...taken, ...(await loadSightings(taken.layout, options, probes)) }
+  const earlier = takeOver(await loadSightings(taken.layout, options, probes), options, taken.began)
+  const snapshot: Snapshot = { ...taken, ...earlier }
   return savePast(snapshot, keepCluster(snapshot), options, probes)
 }

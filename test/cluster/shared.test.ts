@@ -16,6 +16,7 @@ import {
 } from '../checks/lvs-failover/cluster.ts'
 import { makeStore } from '../support/probes.ts'
 import { bySweep } from '../support/sweep.ts'
+import { findHandover } from './pager/support.ts'
 
 const healthy = pair(balancing())
 const broken = pair(balancing(), {}, stopped)
@@ -233,4 +234,18 @@ test('Redundancy confirms a change during its alarm with a new look', async () =
   host.directors = pair(balancing(), { isSilent: true }, stopped)
   await lead()
   expect([await askAgain(), await askAgain(), await askAgain()]).toEqual([false, true, false])
+})
+
+test('a service that comes from another node takes one look of its own, and then reads the shared one', async () => {
+  const [first, second] = [makeMonitor(), makeMonitor()]
+  const redundancy = (output: string): string =>
+    `${follow} --about redundancy --previous HARD,0,OK,OK,OK, --handover ${findHandover(output).replaceAll(' ', '~')}`
+  const handed = await first.ask(redundancy(''))
+  second.wait(10)
+  await second.lead()
+  const taken = await second.ask(redundancy(handed.stdout))
+  second.wait(10)
+  await second.lead()
+  const next = await second.ask(redundancy(taken.stdout))
+  expect([taken.logins > 0, next.logins]).toEqual([true, 0])
 })

@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest'
 import { publishPool } from '../../lib/balancers/program.ts'
 import type { Pool, Server, Tree } from '../../lib/balancers/tree.ts'
 import { recallUsedPools } from '../../lib/cluster/look/used-pools.ts'
+import { handoverLine } from '../../lib/cluster/wire/handover.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { runStatus } from '../../lib/commands/status/command.ts'
 import { runWhatIf } from '../../lib/commands/what-if/command.ts'
@@ -13,7 +14,7 @@ import { parts } from '../../plugins/parts.ts'
 import { dead, follower, leader, makePool, paused } from '../balancers/trees.ts'
 import { makeStore } from '../support/probes.ts'
 import { makeFolder } from '../support/temporary.ts'
-import { ask } from './pager/support.ts'
+import { ask, findHandover } from './pager/support.ts'
 
 const saved = JSON.parse(readFileSync(`${import.meta.dirname}/../fixtures/proxy/look-both-up.json`, 'utf8'))
 const services = ['TCP 192.0.2.10:80', 'TCP 192.0.2.10:443']
@@ -136,6 +137,14 @@ describe('a website without a usable server', () => {
     ])
     await recall(www)
     expect(await recall(www, pool('shop', [dead()], never))).toEqual(['www'])
+  })
+
+  test('is known as used on a node that takes over', async () => {
+    const own = tree(www, pool('shop', [dead()], never))
+    const look = lookWith(own, own, { usedPools: ['shop'], sightings: { list: [], terms: { clients: 1 } } })
+    const { output } = ask(look, '--about', 'clients', '--previous', 'HARD,0,OK,OK,OK,', '--handover', 'none')
+    const options = { handover: handoverLine.parse(findHandover(output)) }
+    expect(await recallUsedPools(look, options as never, { store: makeStore() } as never)).toEqual(['shop'])
   })
 })
 

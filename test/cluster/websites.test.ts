@@ -11,6 +11,7 @@ import { type OwnProgram, publishPool } from '../../lib/balancers/program.ts'
 import type { WatchRequest } from '../../lib/balancers/proxy/proxy.ts'
 import { askWebsites } from '../../lib/cluster/look/websites/ask-websites.ts'
 import { siteSchema } from '../../lib/cluster/site/file/site.ts'
+import { handoverLine } from '../../lib/cluster/wire/handover.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { readSavedLook, writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
 import { nameError } from '../../lib/parsers/foreign/errors.ts'
@@ -23,7 +24,7 @@ import { dead, makePool } from '../balancers/trees.ts'
 import { type CertificateRequest, makeIdentity } from '../support/certificate.ts'
 import { within } from '../support/deadline.ts'
 import { explainAll } from './diagnose.ts'
-import { ask } from './pager/support.ts'
+import { ask, findHandover } from './pager/support.ts'
 import { reportOf, withReports } from './support.ts'
 
 const recorded: Snapshot = JSON.parse(
@@ -64,6 +65,7 @@ async function start(names: readonly string[] = [shop, blog]) {
     minutes: 0,
     reloads: 0,
     refusesTls: false,
+    handover: '',
     /** Those of the last look. */
     requests: [] as string[],
     targets: new Set<string>(),
@@ -166,7 +168,7 @@ async function start(names: readonly string[] = [shop, blog]) {
       probes,
       deadline,
       site: siteSchema.parse(own.site),
-      options: { shared: isService || undefined },
+      options: { shared: isService || undefined, handover: handoverLine.parse(own.handover) },
     }
     const asked = await askWebsites({ ...recorded, views }, plan as never, asking as never)
     return { ...recorded, views, websites: asked, began, ended: deadline.today() }
@@ -184,6 +186,18 @@ test('each website is asked at the VIP, and the standby only shows its certifica
   expect(own.targets).toEqual(new Set([vip, standby]))
   expect(ask(look).line).toContain('2 websites answer')
   expect(readSavedLook(writeSavedLook({ look }))).toMatchObject({ ok: true })
+})
+
+test('a node that takes over asks a failing website at once, although its own last answer was good', async () => {
+  const [first, second] = [await start(), await start()]
+  await second.look(true)
+  first.statuses = second.statuses = { [`${shop}/`]: 500 }
+  expect(statesOf(await second.look(true))).toBe('OK,OK')
+  const look: Snapshot = { ...(await first.look(true)), sightings: { list: [], terms: { clients: 1 } } }
+  const { output } = ask(look, '--about', 'clients', '--previous', 'HARD,0,OK,OK,OK,', '--handover', 'none')
+  second.handover = findHandover(output)
+  expect(statesOf(await second.look(true))).toBe('CRITICAL,OK')
+  expect(second.requests).toContain(`${shop}/`)
 })
 
 test('a failing website is CRITICAL, unless it has a downtime, and ends with its next answer', async () => {

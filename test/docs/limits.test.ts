@@ -121,6 +121,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
   ['UDP datagrams', 'probe/net/udp-exchange mostIgnored'],
   ['connections of IPVS', 'probe/host/ipvs sampleSize'],
   ['lists in a description', ...pick('cluster/wire/description/most-listed mostListed', 0, 1, 2)],
+  ['the line for the next node', limits.handover],
   ['peers in keepalived.conf', 'cluster/look/survey mostDirectors'],
 ])('docs/reference/limits.md states the limits of %s', (title, ...values) => {
   const row = rows.findLast(each => each.startsWith(`| ${title} |`))

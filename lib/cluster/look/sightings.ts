@@ -21,20 +21,22 @@ export function openSightings(layout: Layout, key: ClusterKey, probes: Storing):
 export type SightingOptions = ClusterOptions &
   Partial<Pick<StatusOptions, 'forget-sources' | 'confirm-repair'>>
 
+export type Earlier = Pick<Snapshot, 'sightings' | 'hasNoStore' | 'observer'>
+
 export async function loadSightings(
   layout: Layout,
   options: SightingOptions,
   probes: Storing,
-): Promise<Pick<Snapshot, 'sightings' | 'hasNoStore' | 'observer'>> {
+): Promise<Earlier> {
   const observer: string = identifyObserver(options)
   const file: StoredFile<Sightings> = openSightings(layout, options, probes)
   const saved: Sightings | undefined = await file.load()
   if (file.failure !== undefined) return { observer, sightings: { list: [] }, hasNoStore: true }
-  const { run, list, failovers } = saved ?? (await loadOlder(layout, options, probes))
+  const { list, ...rest } = saved ?? (await loadOlder(layout, options, probes))
   const kept: readonly Sighting[] = options['forget-sources'] ? forgetSources(list) : list
   return {
     observer,
-    sightings: { run, failovers, list: options['confirm-repair'] ? kept.map(endAlarm) : kept },
+    sightings: { ...rest, list: options['confirm-repair'] ? kept.map(endAlarm) : kept },
   }
 }
 

@@ -3,6 +3,7 @@ import { showsUse } from '../../balancers/tree.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { ClusterOptions } from '../site/options/options.ts'
 import { names } from '../wire/fields.ts'
+import { unpackHandover } from '../wire/handover-content.ts'
 import type { Snapshot } from '../wire/look.ts'
 import { readTree } from '../wire/older-trees.ts'
 import { openOfCluster } from './last-known.ts'
@@ -17,7 +18,8 @@ export async function recallUsedPools(
   if (pools.length === 0) return undefined
   const directors = layout.directors.map(({ addresses }) => addresses[0])
   const file = openOfCluster('usedPools', [options, directors], probes, names)
-  const earlier = new Set(await file.load())
+  const saved = new Set(await file.load())
+  const earlier = saved.union(new Set(unpackHandover(options.handover?.packed).usedPools))
   // A pool that has left the files starts again as a new one.
   const isComplete: boolean = layout.directors.every(director =>
     views.some(
@@ -26,6 +28,6 @@ export async function recallUsedPools(
   )
   const kept = isComplete ? earlier.intersection(new Set(pools.map(pool => pool.name))) : earlier
   const next = kept.union(new Set(pools.filter(showsUse).map(pool => pool.name)))
-  if (next.symmetricDifference(earlier).size > 0) await file.save([...next])
+  if (next.symmetricDifference(saved).size > 0) await file.save([...next])
   return kept.size === 0 ? undefined : [...kept]
 }

@@ -32,6 +32,7 @@ import { findReplicas } from './replicas.ts'
 import { runPlan } from './run-plan.ts'
 import { loadSightings } from './sightings.ts'
 import { Survey, type Urgency } from './survey.ts'
+import { takeOver } from './take-over.ts'
 import { placeTrafficSettings } from './traffic-settings.ts'
 import { recallUsedPools } from './used-pools.ts'
 
@@ -96,7 +97,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
     const failoverStates = [...listStates(site, 'check_lvs_failover')]
     const traffic = placeTrafficSettings(site, gathered)
     const notes: string[] = [...plan.notes, ...traffic.notes]
-    const earlier = await loadSightings(gathered.layout, given, context.probes)
+    const earlier = takeOver(await loadSightings(gathered.layout, given, context.probes), given, began)
     const look = finish({
       ...gathered,
       reports: [...gathered.reports, ...compared],

@@ -9,7 +9,7 @@ import { toSiteKey } from '../site/file/service-key.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Certificate } from '../wire/certificate.ts'
 import type { Snapshot } from '../wire/look.ts'
-import type { Sighting } from '../wire/sightings.ts'
+import type { Sighting, Terms } from '../wire/sightings.ts'
 import { listCertificates, listWebsiteCertificates } from './certificates.ts'
 import { evaluate } from './evaluate/rules.ts'
 import type { Evidence } from './evidence/evidence.ts'
@@ -42,6 +42,8 @@ export interface Cluster
       | 'hasNoStore'
       | 'age'
       | 'websites'
+      | 'usedPools'
+      | 'observer'
     >,
     Required<Pick<Snapshot, 'unusedPools' | 'preferences' | 'accepted' | 'naming' | 'notes' | 'grace'>> {
   /** Why nothing was checked. */
@@ -58,6 +60,7 @@ export interface Cluster
   readonly certificates: readonly Certificate[]
   /** When this run and the earlier ones have first and last seen each trouble. */
   readonly sightings: readonly Sighting[]
+  readonly terms: Terms | undefined
   readonly settings: ClusterSettings
   /** What the checks could not check. */
   readonly gaps: readonly (Gap & { readonly host: string; readonly check: string })[]
@@ -146,6 +149,9 @@ function buildCluster(taken: Snapshot, chosen: ReadonlyMap<string, State>): Clus
     isStarved: snapshot.isStarved,
     hasNoStore: snapshot.hasNoStore,
     sightings,
+    terms: snapshot.sightings?.terms,
+    observer: snapshot.observer,
+    usedPools: snapshot.usedPools,
     grace,
     websites: snapshot.websites,
     unusedPools: snapshot.unusedPools ?? [],

@@ -10,6 +10,7 @@ import { aboutOf, type Problem } from '../model/problem.ts'
 import { writeCommandLine } from '../site/options/command-line.ts'
 import { type ClusterOptions, isBrief, isService } from '../site/options/options.ts'
 import { noteAge } from '../site/options/sharing.ts'
+import { handOver } from './pager/handover.ts'
 import { judgeQuestion } from './pager/judge.ts'
 import { makeRobust, maxBodyLines, writeStep } from './pager/mail.ts'
 import { measureCluster } from './rates.ts'
@@ -46,7 +47,7 @@ function judgeFaults(cluster: Cluster, options: ClusterOptions): Finding {
   const write = about === undefined ? String : makeRobust
   const history = options.since === undefined ? [] : listHistory(cluster, options.since, write)
   if (about !== undefined) {
-    const finding = judgeQuestion(summary, options)
+    const finding = handOver(judgeQuestion(summary, options), cluster, options)
     return { ...finding, metrics, children: [...finding.children, ...history] }
   }
   const notes = [...remarks.map(each => state('OK', each)), ...unknowns.map(each => state('UNKNOWN', each))]

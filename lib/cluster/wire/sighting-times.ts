@@ -2,7 +2,7 @@
 import { maxPastSeconds } from '../../balancers/traffic/traffic.ts'
 import { storedFiles } from '../../probe/files/stored-files.ts'
 import type { Replica } from './replication.ts'
-import type { Sighting } from './sightings.ts'
+import type { Seen, Sighting } from './sightings.ts'
 
 const minuteMs: number = 60_000
 
@@ -34,6 +34,10 @@ export function isCurrent(
 
 export function isWaitingReplica({ state }: Replica): boolean {
   return state === 'interrupted' || state === 'starting'
+}
+
+export function identifySighting({ kind, subject, pool, isOfPage, host, observer }: Seen): string {
+  return `${kind} ${subject} ${pool} ${isOfPage} ${host} ${observer}`
 }
 
 export function identifyReplica({ service, name, state }: Replica): string {

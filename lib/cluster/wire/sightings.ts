@@ -66,10 +66,16 @@ export type Sighting = TypeOf<typeof sightingSchema>
 /** Seen is the part of a sighting that one run knows. */
 export type Seen = Omit<Sighting, 'before' | 'first' | 'last' | 'after'>
 
+/** For each question, when this store has last taken it over from another node. */
+const termsSchema = z.object({ clients: time.optional(), redundancy: time.optional() })
+export type Terms = TypeOf<typeof termsSchema>
+export type Question = keyof Terms
+
 export const sightingsSchema = z.object({
   /** The run that has saved them. */
   run: z.object({ began: time, ended: time, active: names }).optional(),
   list: z.array(sightingSchema).max(kinds.length * limits.sightings),
   failovers: failoversSchema.optional().catch(undefined),
+  terms: termsSchema.optional(),
 })
 export type Sightings = TypeOf<typeof sightingsSchema>

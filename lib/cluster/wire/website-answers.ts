@@ -62,3 +62,18 @@ export function lacksCertificate({ standby, answer }: Visit, ofVip: WebsiteAnswe
     !ofVip.isForeign
   )
 }
+
+export function identifyVisit({ service, name, path = '', standby = '' }: Visit): string {
+  return `${service} ${name}${path} ${standby}`
+}
+
+/** Returns the test for the answers that cause an alarm. Each look repeats their requests. */
+export function makeBadTest(visits: readonly Visit[], now: number): (visit: Visit) => boolean {
+  const findAtVip = indexCertificates(visits)
+  return visit =>
+    visit.answer !== undefined &&
+    (ratePage(visit) === 'bad' ||
+      findLoss(visit) !== undefined ||
+      isExpiring(visit.answer, now) ||
+      lacksCertificate(visit, findAtVip(visit)))
+}

@@ -31,6 +31,9 @@ export const answerSchema = z.object({
 })
 export type WebsiteAnswer = TypeOf<typeof answerSchema>
 
+/** The last answer for each visit. */
+export const storedAnswersSchema = z.array(z.tuple([z.string(), answerSchema]))
+
 const visit = z.object({
   /** As formatService() writes it. */
   service: name,

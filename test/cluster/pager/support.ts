@@ -18,6 +18,11 @@ export function ask(facts: Snapshot, ...words: readonly string[]) {
   return { state: finding.state, output, line, rest, mail: [line, ...rest].join('\n') }
 }
 
+/** The value of --handover after this output, as Icinga 2 computes it. */
+export function findHandover(output: string): string {
+  return /for the next node: [\w.-]+/.exec(output)?.[0] ?? 'none'
+}
+
 export type Trouble = 'refused' | 'slow' | 'unasked'
 
 const problems = {

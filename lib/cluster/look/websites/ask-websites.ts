@@ -1,21 +1,22 @@
 /** Sends the requests that are due, and keeps all answers for the next look. So its cost hardly depends on the number of websites. */
 
-import * as z from 'zod'
 import { limits } from '../../../core/limits.ts'
 import { runInTurns } from '../../../probe/concurrency.ts'
 import type { Gathered } from '../../agent/run-check.ts'
 import { isService } from '../../site/options/options.ts'
 import type { Plan } from '../../site/plan/plan.ts'
+import { unpackHandover } from '../../wire/handover-content.ts'
 import {
   findLoss,
+  identifyVisit,
   indexCertificates,
   intervals,
   isExpiring,
-  lacksCertificate,
+  makeBadTest,
   ratePage,
 } from '../../wire/website-answers.ts'
 import {
-  answerSchema,
+  storedAnswersSchema,
   type Unreached,
   type Visit,
   type WebsiteAnswer,
@@ -23,15 +24,13 @@ import {
 } from '../../wire/websites.ts'
 import type { Asking } from '../agents.ts'
 import { openOfCluster } from '../last-known.ts'
-import { identifyVisit, type PlannedVisit, planVisits } from './plan-visits.ts'
+import { type PlannedVisit, planVisits } from './plan-visits.ts'
 import { listWebPorts } from './ports.ts'
 import { sendVisit } from './send-visit.ts'
 
 const hourMs: number = 3_600_000
 /** The requests of one look: to one port of a VIP or a standby, and to all of them. */
 const budget = { ofPort: 16, ofAll: 48 }
-
-const storedSchema = z.array(z.tuple([z.string(), answerSchema]))
 
 type Answers = Map<string, WebsiteAnswer>
 
@@ -44,10 +43,15 @@ export async function askWebsites(
   const { planned: offered, missing, ...rest } = planVisits(listWebPorts(gathered, plan, site), site)
   if (offered.length + missing.length === 0)
     return rest.skipped.length === 0 ? undefined : { ...rest, visits: [] }
-  const file = openOfCluster('websites', [options, gathered.layout.vips.toSorted()[0]], probes, storedSchema)
-  const answers: Answers = new Map(
-    (await file.load())?.filter(([, { time }]) => file.isFresh(time, deadline.today())),
+  const file = openOfCluster(
+    'websites',
+    [options, gathered.layout.vips.toSorted()[0]],
+    probes,
+    storedAnswersSchema,
   )
+  // Another node may have seen a failure since the last good answer of this one.
+  const known = [...((await file.load()) ?? []), ...unpackHandover(options.handover?.packed).answers]
+  const answers: Answers = new Map(known.filter(([, { time }]) => file.isFresh(time, deadline.today())))
   // A website that has worked is not closed while a director still has it.
   const lost: PlannedVisit[] = missing.filter(({ visit }) => answers.get(identifyVisit(visit))?.isProven)
   const planned: PlannedVisit[] = [...offered, ...lost].slice(0, limits.visits)
@@ -76,13 +80,11 @@ async function sendDue(
   const all: PlannedVisit[] = planned
     .filter(({ visit }) => !visit.isPaused)
     .map(each => addAnswer(each, answers))
-  const findAtVip = indexCertificates(all.map(({ visit }) => visit))
-  const isBad = ({ visit }: PlannedVisit): boolean =>
-    visit.answer !== undefined &&
-    (ratePage(visit) === 'bad' ||
-      findLoss(visit) !== undefined ||
-      isExpiring(visit.answer, now) ||
-      lacksCertificate(visit, findAtVip(visit)))
+  const isBadVisit = makeBadTest(
+    all.map(({ visit }) => visit),
+    now,
+  )
+  const isBad = ({ visit }: PlannedVisit): boolean => isBadVisit(visit)
   const due: PlannedVisit[] = all
     .filter(each => isBad(each) || isDue(each.visit, now, isService(asking.options)))
     .flatMap(each => spareRefused(each, now))

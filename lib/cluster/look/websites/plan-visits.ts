@@ -4,6 +4,7 @@ import { matchesName, type Page } from '../../../balancers/tree.ts'
 import { limits } from '../../../core/limits.ts'
 import { toSiteKey } from '../../site/file/service-key.ts'
 import type { Site, SiteWebsite } from '../../site/file/site.ts'
+import { identifyVisit } from '../../wire/website-answers.ts'
 import type { SkippedWebsite, Visit, Websites } from '../../wire/websites.ts'
 import { findPool, findWebsite, type OfferedWebsite, type WebPort } from './ports.ts'
 
@@ -214,10 +215,6 @@ function makeVisit(
     usesTls: website.protocol !== 'http',
     usesProxyHeader: website.usesProxyHeader === true,
   }
-}
-
-export function identifyVisit({ service, name, path = '', standby = '' }: Visit): string {
-  return `${service} ${name}${path} ${standby}`
 }
 
 /** The first rule for a name decides. */

@@ -4,7 +4,7 @@ import { limits } from '../../../core/limits.ts'
 import { shorten } from '../../../core/text.ts'
 import type { Snapshot } from '../../wire/look.ts'
 import { readOlderSightings } from '../../wire/older-sightings.ts'
-import { identifyReplica, isCurrent, isWaitingReplica } from '../../wire/sighting-times.ts'
+import { identifyReplica, identifySighting, isCurrent, isWaitingReplica } from '../../wire/sighting-times.ts'
 import type { Seen, Sighting } from '../../wire/sightings.ts'
 import type { Facts } from '../facts.ts'
 import type { Fault } from '../fault.ts'
@@ -25,14 +25,14 @@ export function continueSightings(snapshot: Snapshot, cluster: Present): Sightin
   const { sightings, began, ended: now } = snapshot
   if (sightings === undefined) return readOlderSightings(snapshot)
   const { run, list } = sightings
-  const present = new Map(listSeen(snapshot, cluster).map(each => [identify(each), each]))
+  const present = new Map(listSeen(snapshot, cluster).map(each => [identifySighting(each), each]))
   const isKept = (each: Sighting): boolean => isCurrent(each, now, gracePeriods * cluster.grace * 1000)
   const known: Sighting[] = list
     .filter(each => each.kind !== 'source' && each.kind !== 'alarm' && isKept(each))
     .map(each => {
       const isUnknown: boolean = each.kind === 'replica' && snapshot.replicas === undefined
       if (each.after !== undefined || isUnknown) return each
-      return present.delete(identify(each)) ? { ...each, last: now } : { ...each, after: now }
+      return present.delete(identifySighting(each)) ? { ...each, last: now } : { ...each, after: now }
     })
   // A fault may show in another way from run to run. So a problem continues one of its family that has just ended.
   const ended = new Map(
@@ -60,7 +60,7 @@ function withoutRepeats(all: readonly Sighting[]): Sighting[] {
   const isRepair = ({ kind, after }: Sighting): boolean =>
     after !== undefined && (kind === 'outage' || kind === 'planned' || kind === 'alarm')
   const repairs: Sighting[] = all.filter(isRepair).sort((one, other) => one.last - other.last)
-  const newest = new Map(repairs.map(each => [`${identify(each)} ${each.alarm?.services}`, each]))
+  const newest = new Map(repairs.map(each => [`${identifySighting(each)} ${each.alarm?.services}`, each]))
   return [...all.filter(each => !isRepair(each)), ...newest.values()]
 }
 
@@ -79,8 +79,4 @@ function listSeen(snapshot: Snapshot, { problems, planned, findDirector }: Prese
     ...listPresentOutages(snapshot),
     ...replicas.map((each): Seen => ({ kind: 'replica', subject: identifyReplica(each) })),
   ].map(each => ({ ...each, subject: shorten(each.subject, 300) }))
-}
-
-function identify({ kind, subject, pool, isOfPage }: Seen): string {
-  return `${kind} ${subject} ${pool} ${isOfPage}`
 }

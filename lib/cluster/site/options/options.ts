@@ -3,6 +3,7 @@ import { commonOptions, families, type Given, idleOnMetrics } from '../../../run
 import type { Idle } from '../../../runtime/cli/idle.ts'
 import { flag, type Kind, many, single, type Values, withDefault } from '../../../runtime/cli/option.ts'
 import { choice, duration, file, integer, seconds, text } from '../../../runtime/cli/option-types.ts'
+import { handoverLine } from '../../wire/handover.ts'
 import { alarmCount, previousResults } from '../../wire/memory.ts'
 import { type DirectorsOptions, directorsOptions, validateSshOptions } from './directors-options.ts'
 import { moment } from './moment.ts'
@@ -62,6 +63,11 @@ export const clusterOptions = {
     help: 'Store what the next check needs under this name, instead of printing it. The generated services use this option.',
     section: 'Alarms',
     since: '0.12.0',
+  }),
+  handover: single(handoverLine, {
+    help: 'Print what another host needs to continue the alarms, and continue this line of the last output. The generated services use this option.',
+    section: 'Alarms',
+    since: '0.13.0',
   }),
   alarm: single(integer(2, alarmCount), {
     help: 'Check nothing, but report the news that --previous has for the service with this number.',
@@ -165,7 +171,7 @@ export const clusterIdle: readonly Idle<ClusterOptions>[] = [
       ...families,
       ...(['config', 'config-id', 'site', 'cluster', 'ssh', 'ssh-option', 'check-nrpe'] as const),
       ...(['planned', 'preference', 'generated', 'shared', 'max-hosts', 'call', 'since'] as const),
-      ...(['leader-script', 'certificates', 'no-keepalived'] as const),
+      ...(['leader-script', 'certificates', 'no-keepalived', 'handover'] as const),
     ],
     when: 'with --alarm, which checks nothing',
     applies: ({ alarm }) => alarm !== undefined,
@@ -223,6 +229,9 @@ export function validateCluster(options: ClusterOptions): string | undefined {
   if (options.previous !== undefined && (options.verbose > 2 || options.output !== 'text'))
     return '--previous requires plain output: remove -vvv and --output'
   if (options.memory !== undefined && options.previous === undefined) return '--memory requires --previous'
+  if (options.handover !== undefined && options.previous === undefined)
+    return '--handover requires --previous'
+  if (options.handover && options.memory) return 'use only one of --memory and --handover'
   if (options.alarm !== undefined && options.previous === undefined) return '--alarm requires --previous'
   if (
     options.agent &&

@@ -4,6 +4,7 @@ import { type Finding, state } from '../../../core/finding.ts'
 import { spell } from '../../../core/phrase.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { ClusterOptions } from '../../site/options/options.ts'
+import { addHandover } from '../../wire/handover.ts'
 import { type Previous, writeMemory } from '../../wire/memory.ts'
 import { beginSentence } from '../words/first-line.ts'
 import { makeRobust } from './mail.ts'
@@ -33,9 +34,14 @@ export function holdAlarm(previous: Previous, { brief = [] }: Cluster, status: s
 }
 
 /** @param finding it reports that the overload has left no result */
-export function judgeOverload(finding: Finding, { previous, about, alarm }: ClusterOptions): Finding {
+export function judgeOverload(
+  finding: Finding,
+  { previous, about, alarm, handover }: ClusterOptions,
+): Finding {
   if (previous === undefined) return finding
   const reason: string = spell(finding.text)
   if (alarm !== undefined) return state(previous.states[alarm - 1] ?? 'OK', `No news: ${reason}`)
-  return about === 'clients' ? { ...finding, memory: repeatMemory(previous) } : holdState(previous, reason)
+  const held: Finding =
+    about === 'clients' ? { ...finding, memory: repeatMemory(previous) } : holdState(previous, reason)
+  return addHandover(held, handover)
 }

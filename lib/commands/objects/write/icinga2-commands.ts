@@ -11,6 +11,7 @@ import {
 } from '../../serve/options.ts'
 import { icingaCommandName, icingaValueVariable, icingaVariable, ownCommandName } from './command-names.ts'
 import { icingaString, macroFree } from './escape.ts'
+import { catchUpLines } from './icinga2-zone.ts'
 import { addressOption } from './nagios-commands.ts'
 
 /** Options that make no sense for a monitoring system. */
@@ -135,6 +136,9 @@ template CheckCommand ${icingaString(name)} {
 
   if (get_templates(CheckCommand).any(each => each.name == "ifw-api-check-command")) {
     var plugin = execute
+
+    ${catchUpLines}
+
     import "ifw-api"
     var api = execute
     var checkCommand = this
@@ -174,8 +178,9 @@ template CheckCommand ${icingaString(name)} {
       return true
     }
 
-    var choose = function(args) use(plugin, api, checkCommand, findOffer, canSend) {
+    var choose = function(args) use(plugin, api, checkCommand, findOffer, canSend, skipIfBehind) {
       var at = args.len() - 2
+      if (args[at] == null && skipIfBehind(args)) { return }
       var isOnlyResolving = args[at] != null && !args[at + 1]
       if (isOnlyResolving || !canSend(findOffer(), args[1])) { return plugin.callv(null, args) }
       if (args[at + 1]) { args[at] = checkCommand.vars + args[at] }

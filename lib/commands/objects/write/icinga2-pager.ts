@@ -33,19 +33,6 @@ export function renderPrevious({ services }: PlanQuestion): string[] {
   ]
 }
 
-/** Two nodes of a zone share no store, so the memory stays in the output there. Icinga's own mail command then gets the other lines. */
-export function renderMemory({ notify, cluster }: Site): string[] {
-  const ofZones: string[] = [
-    'vars.lvs_cluster_memory = {{',
-    `  if (!get_objects(Zone).any(each => len(each.endpoints) > 1 && NodeName in each.endpoints)) { return ${literal(cluster)} }`,
-    '}}',
-  ]
-  return [
-    ...(notify.memory === 'output' ? [] : ofZones),
-    `vars.notification_serviceoutput = {{ macro("$service.output$").split("\\n").filter(line => !match(${literal(`${memoryLabel}*`)}, line)).join("\\n") }}`,
-  ]
-}
-
 /** The value of `--downtimes`. A satellite may not know a host of another zone. */
 export function renderDowntimes({ hosts, cluster }: Plan, command: 'lvs_cluster' | 'lvs_failover'): string[] {
   const names = hosts.flatMap(({ kind, name }) => (kind === 'VIP' ? [] : name))

@@ -9,12 +9,12 @@ import { icingaString, macroFree } from './escape.ts'
 import {
   hasOwnNotifications,
   renderDowntimes,
-  renderMemory,
   renderNotifications,
   renderPrevious,
   renderRepeat,
 } from './icinga2-pager.ts'
 import { assign, literal, object, variable } from './icinga2-syntax.ts'
+import { renderHandover, renderMemory } from './icinga2-zone.ts'
 import { listMailContacts } from './mail-contacts.ts'
 import { chooseCalls } from './relay.ts'
 
@@ -62,7 +62,7 @@ function renderWhole(whole: PlanService, plan: Plan, site: Site, checks: Checks)
         ...(service === plan.questions[0]?.services[0] ? [] : ['check_timeout = 10m']),
         ...renderPrevious(question),
         ...renderMemory(site),
-        ...(at === 0 ? downtimes : []),
+        ...(at === 0 ? [...renderHandover(service), ...downtimes] : []),
       ]),
     ),
   )

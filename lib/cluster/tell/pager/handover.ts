@@ -1,0 +1,52 @@
+/** With --handover, each result carries what its alarms rest on. Icinga 2 copies it to the node that may run the next check. */
+
+import type { Finding } from '../../../core/finding.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { ClusterOptions } from '../../site/options/options.ts'
+import { addHandover, packHandover } from '../../wire/handover.ts'
+import type { Question, Sighting } from '../../wire/sightings.ts'
+import { identifyVisit, makeBadTest } from '../../wire/website-answers.ts'
+import type { Visit, WebsiteAnswer } from '../../wire/websites.ts'
+
+/** Adds the line for the next node. A run without a look repeats the last one. */
+export function handOver(finding: Finding, cluster: Cluster, { about, handover }: ClusterOptions): Finding {
+  if (!handover || about === undefined) return finding
+  const { terms, observer, sightings, websites, usedPools = [], ended } = cluster
+  const term: number | undefined = terms?.[about]
+  if (term === undefined) return addHandover(finding, handover)
+  const visits: readonly Visit[] = websites?.visits ?? []
+  const packed: string = packHandover({
+    sightings: sightings
+      .filter(each => isNeeded(each, about) && (each.observer ?? observer) === observer)
+      .toSorted((one, other) => other.last - one.last),
+    answers: visits.filter(makeBadTest(visits, ended)).flatMap(toEntry),
+    usedPools,
+  })
+  return addHandover(finding, { term, packed })
+}
+
+/** The two questions run on different nodes. So each only carries its own sightings, and never replaces those of the other. */
+function isNeeded({ kind, alarms, after }: Sighting, about: Question): boolean {
+  switch (kind) {
+    case 'alarm':
+    case 'outage':
+    case 'planned':
+    case 'unused page':
+      return about === 'clients'
+    case 'lost server':
+    case 'absence':
+    case 'downtime':
+    case 'fault':
+    case 'replica':
+      return about === 'redundancy'
+    case 'source':
+      return (about === 'clients' ? alarms : after) !== undefined
+    case 'problem':
+      // It belongs to the changes of the settings, which stay on their node.
+      return false
+  }
+}
+
+function toEntry(visit: Visit): [string, WebsiteAnswer][] {
+  return visit.answer === undefined ? [] : [[identifyVisit(visit), visit.answer]]
+}

@@ -1,0 +1,62 @@
+/** The line in which a service hands its part of the store to another node. handover-content.ts reads its content, which needs zod. */
+
+import type { Finding } from '../../core/finding.ts'
+import { limits } from '../../core/limits.ts'
+import type { Kind } from '../../runtime/cli/option.ts'
+import type { HandoverContent } from './handover-content.ts'
+import { mostMemoryBytes } from './memory.ts'
+import type { Question, Sightings } from './sightings.ts'
+
+export const handoverLabel: string = 'for the next node: '
+
+/** A Handover is the line of the last output. It lacks both keys if that output has none. */
+export interface Handover {
+  /** When a node has taken the service over. Its store has the same number, so it knows its own lines. */
+  readonly term?: number
+  readonly packed?: string
+}
+
+const line: RegExp = new RegExp(String.raw`^${handoverLabel}(\d{1,13})\.([\w-]+)$`)
+
+/** Icinga 2 passes an empty text on a single node, which hands nothing over. */
+export const handoverLine: Kind<Handover | null> = {
+  placeholder: 'LINE',
+  expected: 'a line of the last output, or none',
+  example: 'none',
+  parse(text) {
+    if (text === '') return null
+    const [, term, packed] = line.exec(text) ?? []
+    return packed === undefined ? {} : { term: Number(term), packed }
+  },
+}
+
+interface Asking {
+  readonly about?: Question | undefined
+  readonly handover?: Handover | null | undefined
+}
+
+/** Whether these sightings continue the last result of the service. That is always so on a single node. */
+export function hasTakenOver(sightings: Sightings | undefined, { about, handover }: Asking): boolean {
+  if (!handover || about === undefined) return true
+  return handover.term !== undefined && handover.term === sightings?.terms?.[about]
+}
+
+export function addHandover(finding: Finding, handover: Handover | null | undefined): Finding {
+  if (handover?.packed === undefined) return finding
+  const own: string = `${handoverLabel}${handover.term}.${handover.packed}`
+  return { ...finding, memory: finding.memory === undefined ? own : `${finding.memory}\n${own}` }
+}
+
+/** The text returns in a command line. If it gets too long, each list keeps its beginning. */
+export function packHandover({ sightings, answers, usedPools }: HandoverContent): string {
+  const longest: number = Math.max(sightings.length, answers.length, usedPools.length)
+  for (let size: number = longest; ; size = Math.floor(size / 2)) {
+    const json: string = JSON.stringify({
+      sightings: sightings.slice(0, size),
+      answers: answers.slice(0, size),
+      usedPools: usedPools.slice(0, size),
+    })
+    const packed: string = process.getBuiltinModule('node:zlib').deflateSync(json).toString('base64url')
+    if (packed.length <= limits.handover && Buffer.byteLength(json) <= mostMemoryBytes) return packed
+  }
+}
