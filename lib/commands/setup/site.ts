@@ -109,7 +109,10 @@ export function refuseOtherWays({ path, site }: SiteFile): void {
       fix('Write transport: ssh there'),
       orElse(byHand),
     ])
-  if (site.icinga2 !== undefined) throw new Refusal(`${path} has satellites of Icinga 2`, [byHand])
+  if (site.icinga2 !== undefined)
+    throw new Refusal(`${path} has satellites of Icinga 2`, [
+      fix('Use the steps for satellites', 'lvs-checks docs site-file'),
+    ])
 }
 
 /** The options of a look at directors that no site file names yet. */
