@@ -17,6 +17,10 @@ export function compareVersions(one: string, other: string): number {
   return one.localeCompare(other, 'en', { numeric: true })
 }
 
+export function listReleasesSince(first: string): string[] {
+  return releases.filter(each => compareVersions(each, first) >= 0)
+}
+
 /** The lines of a list of the public surface. */
 export function linesOf(text: string): string[] {
   return text.split('\n').filter(line => line !== '' && !line.startsWith('#'))

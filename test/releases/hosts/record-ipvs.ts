@@ -13,6 +13,7 @@ import { scenesOfShapes } from '../../lab/traffic/scenes.ts'
 import { until } from '../../support/until.ts'
 import { siteFile } from '../stored/scene.ts'
 import { copyFiles } from './copy-files.ts'
+import { undeclared } from './scene.ts'
 
 const shape: string = 'dr-handbook'
 
@@ -44,4 +45,9 @@ mount --bind /run/older ${pluginFolder}/check_nrpe`)
   writeFileSync(join(folder, 'ipvs-monitor/look.json'), look)
   await copyFiles(host('lvs1'), [readerStore], join(folder, 'ipvs-director'))
   await copyFiles(host('web2'), [readerStore], join(folder, 'real-server'))
+
+  const { service, server } = undeclared
+  await host('lvs1').shell(`ipvsadm -A -t ${service} -s rr; ipvsadm -a -t ${service} -r ${server} -g`)
+  await saveLook(cluster, 'nrpe')
+  await copyFiles(host('lvs1'), [`${readerStore}/*/ipvs-entries`], join(folder, 'ipvs-director'))
 }

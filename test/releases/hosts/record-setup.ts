@@ -1,12 +1,15 @@
 /** `lvs-checks setup` on booted hosts with Icinga 2. Then the cluster gets all that makes the checks store further kinds of files. */
 import { appendFileSync, copyFileSync, existsSync, globSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { setupFolder } from '../../../lib/cluster/site/file/ssh-login.ts'
 import { doorSettings, readerStore } from '../../../lib/core/door.ts'
+import { missingProgramsFile } from '../../../lib/core/missing-programs.ts'
 import { systemFolder } from '../../../lib/probe/files/store.ts'
 import { backEndFolder } from '../../support/back-end-files.ts'
 import { makeHostPackage } from '../../support/host-package.ts'
 import type { BootedHost } from '../../support/hosts/systemd.ts'
 import { until } from '../../support/until.ts'
+import { readFiles } from '../fixtures.ts'
 import { listChanges, takeInventory } from '../running/inventory.ts'
 import { packageFile, site, systems, vip, WatchedPair } from '../running/watched-pair.ts'
 import { copyFiles } from './copy-files.ts'
@@ -15,8 +18,7 @@ import { allowedOption, ownUnit } from './scene.ts'
 const ofMonitor: readonly string[] = [
   '/etc/lvs-checks',
   '/var/lib/lvs-checks-monitoring',
-  // A private key does not belong in a repository.
-  "$(grep -rL 'PRIVATE KEY' /var/lib/lvs-checks-ssh)",
+  setupFolder,
   '/usr/lib/systemd/system/lvs-checks*',
 ]
 const ofDirector: readonly string[] = [
@@ -30,13 +32,16 @@ const ofDirector: readonly string[] = [
 export async function recordSetup(folder: string): Promise<void> {
   await using pair = new WatchedPair(systems['Icinga 2'])
   await pair.prepareSetup((await makeHostPackage()).deb)
-  const { monitor, master } = pair
+  const { monitor, master, standby } = pair
   const [monitorFolder, directorFolder] = [join(folder, 'monitor'), join(folder, 'director')]
   const before = { monitor: await takeInventory(monitor), master: await takeInventory(master) }
+  // The cache of apt is the mirror of a booted host.
+  await standby.shell('dpkg --purge iputils-arping; apt-get clean')
   await pair.runSetup(`--package ${packageFile}`)
   await master.shell(`lvs-checks door --open --user lvs-checks --allow ${allowedOption}`)
   await copyFiles(monitor, ofMonitor, monitorFolder)
   await copyFiles(master, ofDirector, directorFolder)
+  await copyFiles(standby, [missingProgramsFile], join(folder, 'standby'))
   await writeChanges(monitor, before.monitor, monitorFolder)
   await writeChanges(master, before.master, directorFolder)
 
@@ -49,6 +54,22 @@ export async function recordSetup(folder: string): Promise<void> {
   await runWithSudo(master)
   await copyFiles(monitor, [systemFolder], monitorFolder)
   await copyFiles(master, [readerStore, '/var/tmp/lvs-checks-*'], directorFolder)
+
+  await interruptReplacement(pair)
+  await copyFiles(monitor, [site, setupFolder], join(folder, 'replacing-monitor'))
+  hidePrivateKeys(folder)
+}
+
+/** The standby keeps the old key. */
+async function interruptReplacement({ monitor, standby }: WatchedPair): Promise<void> {
+  await standby.shell('systemctl stop ssh')
+  await monitor.shell(`! lvs-checks ssh-setup --site ${site} --replace-key --run`, 300)
+}
+
+/** A private key does not belong in a repository, but the checks look for its file. */
+function hidePrivateKeys(folder: string): void {
+  for (const { path, text } of readFiles(folder))
+    if (text.includes('PRIVATE KEY')) writeFileSync(join(folder, path), 'hidden\n')
 }
 
 /** Git keeps no owners and modes. This list has them, and also the users, links, mounts and units. */

@@ -1,14 +1,19 @@
 /** Today's code reads what the setup of a release has left. Only root runs the record of an agent and the units: see setup-upgrade.slow.test.ts. */
 import { existsSync, readFileSync } from 'node:fs'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
+import { listSetupKeys } from '../../../lib/cluster/site/file/setup-keys.ts'
+import { setupKey } from '../../../lib/cluster/site/file/ssh-login.ts'
 import { locateRecords, readStart, sharedRecords } from '../../../lib/commands/setup/record.ts'
 import { planServeUndo } from '../../../lib/commands/setup/serve.ts'
 import type { Session } from '../../../lib/commands/setup/session.ts'
 import { planSiteUndo } from '../../../lib/commands/setup/site.ts'
+import { planReplacement } from '../../../lib/commands/ssh/plan-replacement.ts'
 import { planUndo } from '../../../lib/commands/ssh/plan-undo.ts'
+import { failure, success } from '../../../lib/probe/outcome.ts'
 import { readAllowed } from '../../../lib/runtime/door/settings.ts'
 import { world } from '../../../lib/runtime/real-probes.ts'
 import { askKey } from '../../support/restricted-key.ts'
+import { listReleasesSince } from '../fixtures.ts'
 import { allowedOption, locateHosts, releasesWithHosts } from './scene.ts'
 
 const host = vi.hoisted(() => ({ root: '' }))
@@ -70,5 +75,27 @@ describe.each(releasesWithHosts)('after the setup of %s', release => {
     const call: string = `check_lvs_director --${allowedOption}`
     await expect(askKey(call)).rejects.toThrow('does not allow')
     await askKey(call, ...(readAllowed('lvs-checks') ?? []))
+  })
+})
+
+describe.each(listReleasesSince('0.13.0'))('after %s has begun to replace the key', release => {
+  beforeEach(() => {
+    host.root = locateHosts(release, 'replacing-monitor')
+  })
+
+  test('the checks offer both keys', async () => {
+    const describeFile = async (path: string) =>
+      existsSync(path) ? success({} as never) : failure('missing', 'it does not exist')
+    expect(await listSetupKeys('shop0-lvs2', { ...world, describeFile })).toEqual([
+      setupKey,
+      `${setupKey}.old`,
+    ])
+  })
+
+  test('the replacement continues with the host that has the old key', async () => {
+    expect(await planReplacement(site, world)).toMatchObject({
+      hasBegun: true,
+      holders: [{ address: 'shop0-lvs2' }],
+    })
   })
 })

@@ -1,7 +1,7 @@
 /** Today's code asks for each stored file by its own name, and continues it. stored.test.ts has the other kinds. */
 
 import { readFileSync } from 'node:fs'
-import { basename } from 'node:path'
+import { basename, join } from 'node:path'
 import { describe, expect, test, vi } from 'vitest'
 import { followConnections } from '../../../lib/balancers/ipvs/traffic.ts'
 import { nameMemory } from '../../../lib/balancers/proxy/proxy.ts'
@@ -9,6 +9,8 @@ import { type Counts, followCounters } from '../../../lib/balancers/traffic/coun
 import { followRequests } from '../../../lib/balancers/traffic/requests.ts'
 import { sumStretches, type Traffic } from '../../../lib/balancers/traffic/traffic.ts'
 import { loadVisits } from '../../../lib/balancers/traffic/visitors/visits.ts'
+import { followEntries } from '../../../lib/checks/other-servers/history.ts'
+import { excuseMissingProgram } from '../../../lib/checks/vip-conflict/requests/gather/excuse.ts'
 import { addLoaded, openOwnSettings } from '../../../lib/cluster/agent/settings/section.ts'
 import { findReplicas } from '../../../lib/cluster/look/replicas.ts'
 import { loadSightings } from '../../../lib/cluster/look/sightings.ts'
@@ -18,6 +20,7 @@ import { callAgent } from '../../../lib/cluster/look/transport.ts'
 import { readCluster } from '../../../lib/cluster/site/file/read-cluster.ts'
 import type { ClusterOptions } from '../../../lib/cluster/site/options/options.ts'
 import { AddressIndex } from '../../../lib/cluster/site/plan/address-index.ts'
+import { formatEndpoint } from '../../../lib/core/endpoint.ts'
 import { parseConnections } from '../../../lib/parsers/ipvs/connections.ts'
 import { parseTable } from '../../../lib/parsers/ipvs/parse-table.ts'
 import { findRises } from '../../../lib/probe/host/counter-memory.ts'
@@ -32,10 +35,10 @@ import { parts } from '../../../plugins/parts.ts'
 import { openLook } from '../../lab/runner/look-files.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
 import { makeStore, probesThatAnswer } from '../../support/probes.ts'
-import { readFiles } from '../fixtures.ts'
+import { fixtures, listReleasesSince, readFiles, releases } from '../fixtures.ts'
 import { locateStored } from '../stored/scene.ts'
 import { listGaps } from './kinds.ts'
-import { type HostName, locateHosts, ownUnit, releasesWithHosts } from './scene.ts'
+import { type HostName, locateHosts, ownUnit, releasesWithHosts, undeclared } from './scene.ts'
 
 vi.mock('../../../lib/probe/pause.ts', async original => ({
   ...(await original()),
@@ -44,6 +47,7 @@ vi.mock('../../../lib/probe/pause.ts', async original => ({
 
 const monitors: Partial<Record<HostName, HostName>> = {
   director: 'monitor',
+  standby: 'monitor',
   'ipvs-director': 'ipvs-monitor',
   'real-server': 'ipvs-monitor',
 }
@@ -55,8 +59,12 @@ function openHost(release: string, name: HostName) {
     '/proc/uptime',
     '900.00 900.00\n',
   )
+  // root has taken the last look, so its file replaces that in the folder of a user.
   const stored = new Map(
-    all.filter(({ path }) => path.startsWith('var/cache/')).map(({ path, text }) => [basename(path), text]),
+    all
+      .filter(({ path }) => path.startsWith('var/cache/'))
+      .toSorted((one, other) => other.path.length - one.path.length)
+      .map(({ path, text }) => [basename(path), text]),
   )
   const monitor: HostName = monitors[name] ?? name
   const look = openLook(readFileSync(locateHosts(release, monitor, 'look.json'), 'utf8'))
@@ -99,8 +107,8 @@ test('the recorder knows each kind of 0.12.0, and notices a missing one', () => 
   expect(listGaps(locateStored('0.12.0'))).toContain('missing: version of NRPE')
 })
 
-test.each(releasesWithHosts)('the files of %s contain no private key', release => {
-  expect(readFiles(locateHosts(release)).filter(({ text }) => text.includes('PRIVATE KEY'))).toEqual([])
+test.each(releases)('the files of %s contain no private key', release => {
+  expect(readFiles(join(fixtures, release)).filter(({ text }) => text.includes('PRIVATE KEY'))).toEqual([])
 })
 
 describe.each(releasesWithHosts)('the store of an agent of %s', release => {
@@ -216,6 +224,29 @@ describe.each(releasesWithHosts)('the store of an agent of %s', release => {
     const { used } = await addLoaded(edited, { time: 0, isEdited: true }, context)
     expect(used !== undefined).toBe(release === version)
     expect((await openOwnSettings('haproxy', context).load()) !== undefined).toBe(release === version)
+  })
+})
+
+describe.each(listReleasesSince('0.13.0'))('an agent of %s', release => {
+  test('knows the visitors of a log', async () => {
+    const { probes, deadline } = openHost(release, 'director')
+    const { visits } = await loadVisits({ name: nameTraffic('nginx', 'log') }, probes, deadline)
+    expect(visits.flatMap(({ keys }) => keys)).toContain('app')
+  })
+
+  test('knows a real server that has left the IPVS table', async () => {
+    const { probes, deadline } = openHost(release, 'ipvs-director')
+    const [entry] = await followEntries([], { now: deadline.today() }, probes)
+    expect(entry?.servers.map(({ address, port }) => formatEndpoint(address, port))).toEqual([
+      undeclared.server,
+    ])
+  })
+
+  test('knows that the setup could not install arping', async () => {
+    const { probes } = openHost(release, 'standby')
+    const facts = { vip: '192.0.2.200', problem: failure('missing', 'arping is not installed') }
+    const context = { options: { arping: 'arping' }, probes }
+    expect(await excuseMissingProgram(facts as never, context as never)).toMatchObject({ isExcused: true })
   })
 })
 

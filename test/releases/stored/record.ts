@@ -100,7 +100,7 @@ export async function recordStored(release: string, program: string): Promise<vo
   cpSync(m.path('/var/lib/lvs-checks-ssh'), join(draft.path, 'ssh'), {
     recursive: true,
     // A private key does not belong in a repository.
-    filter: path => basename(path) !== 'key',
+    filter: path => !/^key(?:-ecdsa)?$/.test(basename(path)),
   })
   // The files of the store are private.
   execFileSync('chmod', ['-R', 'a+rX', draft.path])

@@ -43,7 +43,7 @@ import { checks } from '../../support/plan.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
 import { askKey } from '../../support/restricted-key.ts'
 import { makeFolder } from '../../support/temporary.ts'
-import { compareVersions, readFiles, releases } from '../fixtures.ts'
+import { listReleasesSince, readFiles } from '../fixtures.ts'
 import { listNames } from '../object-names.ts'
 import {
   changedSetting,
@@ -96,12 +96,12 @@ function readOptions(...words: readonly string[]): ClusterOptions {
 afterEach(() => void vi.unstubAllEnvs().useRealTimers())
 
 test('each release has all that it could store', () => {
-  const since = (first: string) => releases.filter(each => compareVersions(each, first) >= 0)
   for (const path of ['pager.json', 'store', 'nagios', 'icinga2', 'director/authorized_keys'])
-    expect(releasesWith(path), path).toEqual(since('0.10.0'))
-  for (const path of ['looks', 'director/store']) expect(releasesWith(path), path).toEqual(since('0.11.0'))
+    expect(releasesWith(path), path).toEqual(listReleasesSince('0.10.0'))
+  for (const path of ['looks', 'director/store'])
+    expect(releasesWith(path), path).toEqual(listReleasesSince('0.11.0'))
   for (const path of ['director/door', 'director/door.service'])
-    expect(releasesWith(path), path).toEqual(since('0.12.0'))
+    expect(releasesWith(path), path).toEqual(listReleasesSince('0.12.0'))
 })
 
 describe.each(releasesWith('pager.json'))('the memory of the pager of %s', release => {
