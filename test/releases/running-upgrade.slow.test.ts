@@ -1,9 +1,10 @@
 /** Follows docs/upgrade.md on booted hosts that run the package of an earlier release. */
+import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'
-import { release } from '../../scripts/bench/footprint/release.ts'
 import { bootNeeds } from '../support/hosts/systemd.ts'
 import { need } from '../support/need.ts'
 import { until } from '../support/until.ts'
+import { keepStyleSheet, startClients } from './running/clients.ts'
 import { makeReleasePackage } from './running/package.ts'
 import { expectMail, expectQuiet, upgradeDirectors, upgradeMonitor } from './running/steps.ts'
 import { site, systems, vip, WatchedPair } from './running/watched-pair.ts'
@@ -30,8 +31,9 @@ const stopBackEnds: Outage = (pair, isBroken) => keepBackEnds(pair, isBroken ? 0
 /** Its lasting fix has quotes and `>`. The other hosts still reach the master at its own address. */
 const ignoreArp: Outage = async ({ monitor, web, directors: [master, ...others] }, isBroken) => {
   const mac = (await master?.shell('cat /sys/class/net/eth0/address'))?.trim()
-  for (const host of [monitor, web, ...others])
-    await host.shell(`ip neigh replace ${master?.address} lladdr ${mac} dev eth0 nud permanent`)
+  // An entry that stays on the standby would make the next failover doubtful.
+  const entry: string = `${master?.address} lladdr ${mac} dev eth0 nud ${isBroken ? 'permanent' : 'reachable'}`
+  for (const host of [monitor, web, ...others]) await host.shell(`ip neigh replace ${entry}`)
   await master?.shell(`sysctl -w net.ipv4.conf.all.arp_ignore=${isBroken ? 8 : 0}`)
   await monitor.shell(`ip neigh flush to ${vip}`)
 }
@@ -60,15 +62,72 @@ async function openDoors(pair: WatchedPair, alarm?: string): Promise<void> {
 
 async function readHistory(
   pair: WatchedPair,
-): Promise<{ incidents: { start: string }[]; changes?: unknown[] }> {
+): Promise<{ incidents: { start: string; state: string }[]; changes?: unknown[] }> {
   const { histories } = JSON.parse(await pair.ask('status --history --output json'))
   expect(histories).toHaveLength(1)
   return histories[0]
 }
 
-need(...bootNeeds, 'debian13')(`the upgrade of a running ${release.version}`, () => {
-  const timeout: number = 1_800_000
+/** Real clients must be hurt for a while before a mail, and served for a while before a RECOVERY. */
+async function waitForClients(pair: WatchedPair, isHurt: boolean): Promise<void> {
+  const hasChanged = async (): Promise<true | undefined> => {
+    const { state } = await pair.checkService('Clients')
+    return state === (isHurt ? 2 : 0) || sleep(5_000, undefined)
+  }
+  await until(isHurt ? 'the alarm about real clients' : 'the proof of the repair', hasChanged, 600)
+}
 
+/** In a container, the door needs a line of keepalived in the journal. The reload writes some. */
+async function emptyJournal({ master }: WatchedPair): Promise<void> {
+  await master.shell('journalctl --rotate; sleep 2; journalctl --vacuum-time=1s; systemctl reload keepalived')
+}
+
+const timeout: number = 1_800_000
+
+need(...bootNeeds, 'debian13')('the upgrade of a running 0.12.0', () => {
+  test.concurrent.for([
+    ['Nagios', 'monitoring host', upgradeWithObjects, upgradeDirectors],
+    ['Icinga 2', 'directors', upgradeDirectors, upgradeWithObjects],
+  ] as const)(
+    'keeps the history, the changes, the traffic and an open alarm: %s, %s first',
+    { timeout },
+    async ([name, , first, second]) => {
+      await using pair = new WatchedPair(systems[name])
+      await pair.setUp(await makeReleasePackage('0.12.0'))
+      await startClients(pair)
+      await pair.expectGreen()
+      const services: string[] = await pair.listServices()
+      await playOutage(pair, ignoreArp)
+
+      await keepStyleSheet(pair, false)
+      await waitForClients(pair, true)
+      await expectMail(pair, /^.*PROBLEM.*Clients.* CRITICAL/)
+      // A 404 only counts for a page that has worked. Without the log, only the stored traffic shows that.
+      await emptyJournal(pair)
+      const { incidents, changes = [] } = await readHistory(pair)
+      expect(JSON.stringify(changes)).toContain('arp_ignore')
+
+      for (const step of [first, second, openDoors]) {
+        await step(pair, 'Clients')
+        expect(await pair.ask('status'), step.name).toMatch(/is CRITICAL: .*in the last .*404/)
+      }
+      await keepStyleSheet(pair, true)
+      await waitForClients(pair, false)
+      await expectMail(pair, /^.*RECOVERY.*Clients/)
+      await expectQuiet(pair, 'the repair')
+
+      expect(await pair.listServices()).toEqual(expect.arrayContaining(services))
+      expect(await readHistory(pair)).toMatchObject({
+        incidents: incidents.map(({ start, state }) => ({ start, state })),
+        changes,
+      })
+      const outage = incidents.find(({ state }) => state === 'CRITICAL')
+      expect(await pair.ask(`status --at ${outage?.start}`)).toMatch(/is CRITICAL: .*arp_ignore/s)
+    },
+  )
+})
+
+need(...bootNeeds, 'debian13')('the upgrade of a running 0.11.0', () => {
   test.concurrent.for([
     ['Nagios', 'directors', upgradeDirectors, upgradeWithObjects],
     ['Icinga 2', 'monitoring host', upgradeWithObjects, upgradeDirectors],
@@ -77,7 +136,7 @@ need(...bootNeeds, 'debian13')(`the upgrade of a running ${release.version}`, ()
     { timeout },
     async ([name, , first, second]) => {
       await using pair = new WatchedPair(systems[name])
-      await pair.setUp(await makeReleasePackage(release.commit))
+      await pair.setUp(await makeReleasePackage('0.11.0'))
       await pair.expectGreen()
       const services: string[] = await pair.listServices()
       await playOutage(pair, stopBackEnds)
@@ -106,7 +165,7 @@ need(...bootNeeds, 'debian13')(`the upgrade of a running ${release.version}`, ()
 
   test.concurrent('neither repeats nor ends an open alarm', { timeout }, async () => {
     await using pair = new WatchedPair(systems.Nagios)
-    await pair.setUp(await makeReleasePackage(release.commit))
+    await pair.setUp(await makeReleasePackage('0.11.0'))
     await pair.expectGreen()
     await keepBackEnds(pair, 1)
     await expectMail(pair, /^.*PROBLEM.*Redundancy/)

@@ -11,7 +11,7 @@ import { makeReleasePackage } from './running/package.ts'
 import { checkDuring, expectMail, expectQuiet, upgradeDirectors, upgradeMonitor } from './running/steps.ts'
 import { packageFile, systems, vip, WatchedPair } from './running/watched-pair.ts'
 
-const release = { version: '0.12.0', commit: 'aaa410be' } as const
+const release = '0.12.0'
 const door: string = 'lvs-checks-door@lvs-checks'
 /** A copy of the key that the release has made. */
 const oldKey: string = '/run/old-key'
@@ -20,12 +20,12 @@ type Inventories = ReadonlyMap<BootedHost, ReadonlySet<string>>
 
 /** Returns what the hosts had before. */
 async function setUpRelease(pair: WatchedPair): Promise<Inventories> {
-  await pair.prepareSetup(await makeReleasePackage(release.commit))
+  await pair.prepareSetup(await makeReleasePackage(release))
   const before = new Map<BootedHost, ReadonlySet<string>>()
   for (const host of [pair.monitor, ...pair.directors]) before.set(host, await takeInventory(host))
   await pair.runSetup(`--package ${packageFile}`)
   await pair.monitor.shell(`cp ${setupKey} ${oldKey}`)
-  expect(await askWithOldKey(pair, pair.master)).toContain(release.version)
+  expect(await askWithOldKey(pair, pair.master)).toContain(release)
   await pair.expectGreen()
   return before
 }
@@ -79,7 +79,7 @@ async function expectUndone(pair: WatchedPair, before: Inventories): Promise<voi
   expect(pair.takeMails()).toEqual([])
 }
 
-need(...bootNeeds, 'debian13')(`hosts that ${release.version} has set up`, () => {
+need(...bootNeeds, 'debian13')(`hosts that ${release} has set up`, () => {
   const timeout: number = 1_800_000
 
   test.concurrent('send no mail for the upgrade, a second setup, a new key and the undo', {

@@ -4,6 +4,8 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { root } from '../../../scripts/build/bundle.ts'
 
+const commits = { '0.11.0': 'aeb2916e', '0.12.0': 'aaa410be' } as const
+
 /** It uses today's libraries. Node.js runs no TypeScript below node_modules, so the source needs another folder. */
 const build: string = `[ ! -d done ] || exit 0
 source=$(mktemp -d); trap 'rm -rf "$source"' EXIT
@@ -14,7 +16,8 @@ export SOURCE_DATE_EPOCH=$(git -C "$PROJECT" log -1 --format=%ct "$COMMIT")
 mv new done`
 
 /** Returns the path of the .deb of a release. The first call builds it from git. */
-export async function makeReleasePackage(commit: string): Promise<string> {
+export async function makeReleasePackage(release: keyof typeof commits): Promise<string> {
+  const commit: string = commits[release]
   const cache: string = join(root, 'node_modules/.cache/release-package', commit)
   mkdirSync(cache, { recursive: true })
   await promisify(execFile)('flock', ['.', 'sh', '-ec', build], {

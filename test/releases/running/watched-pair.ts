@@ -12,6 +12,7 @@ import {
   expectStates,
   icinga,
   nagios,
+  type Result,
   readServices,
 } from '../../docs/monitoring-system.ts'
 import { readOrNothing } from '../../integration/monitoring-systems/daemon.ts'
@@ -143,9 +144,14 @@ export class WatchedPair extends Hosts {
     return until('the services', list, 120)
   }
 
+  /** Forces one check of this service of the cluster. */
+  checkService(name: string): Promise<Result> {
+    return checkOnce(this.monitor, this.system, `${cluster}-cluster!${name}`)
+  }
+
   /** One check of each service that notifies. Returns the problems among their results. */
   async checkAlarms(): Promise<string[]> {
-    const check = (name: string) => checkOnce(this.monitor, this.system, `${cluster}-cluster!${name}`)
+    const check = (name: string) => this.checkService(name)
     const others: string[] = [
       'Clients 2',
       'Clients 3',
