@@ -1,4 +1,5 @@
 /** Two satellites of Icinga 2.14 watch two clusters. They are set up as docs/site-file.md says, and each stops during an alarm. */
+import { copyFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { blocksIn, readPage, stepSeconds } from '../../docs/guide.ts'
 import { allowLogins, useCheapKeyExchange } from '../../support/booted-ssh.ts'
@@ -40,6 +41,19 @@ const [steps = '', confirmRepair = ''] = blocksIn(readPage('site-file'), 'Satell
 async function followManual(master: BootedHost, { name, directors }: Cluster): Promise<void> {
   const own: string = steps.replaceAll('shop', name).replace('lvs1 lvs2', directors.join(' '))
   await master.shell(own.replace("echo '", `echo '${pace}\n`), stepSeconds)
+}
+
+/** The steps of docs/serve.md for a satellite. Their comments name the host. */
+async function startServe(satellite: BootedHost, master: BootedHost): Promise<void> {
+  const page: string = readPage('serve')
+  const [, request = '', sign = ''] = blocksIn(page, 'Icinga 2')
+    .join('')
+    .split(/^# .*$/m)
+  await satellite.shell(request)
+  copyFileSync(satellite.path('/etc/lvs-checks/icinga.csr'), master.path('/tmp/icinga.csr'))
+  await master.shell(sign)
+  copyFileSync(master.path('/tmp/icinga.crt'), satellite.path('/etc/lvs-checks/icinga.crt'))
+  await satellite.shell(blocksIn(page, 'Switch it on').join(''))
 }
 
 /** The person on call, who gets the mails of the master. */
@@ -99,9 +113,12 @@ need(...bootNeeds, 'debian13')('a zone with two satellites', () => {
     for (const node of [master, ...both]) useCheapKeyExchange(node)
     await startZone(master, both)
 
+    // The other satellite starts each check as a program.
+    await startServe(satellite2, master)
     for (const cluster of [shop, news]) await followManual(master, cluster)
     const reader = new Reader(master)
     await reader.expectMails([], both)
+    expect(await satellite2.shell('lvs-checks serve --status')).toMatch(/Icinga 2 has sent [1-9]/)
     // Each step below needs this distribution.
     const results: Result[] = await readResults(master)
     expect(Object.fromEntries(results.map(({ name, source }) => [name, source]))).toMatchObject({
@@ -137,7 +154,7 @@ need(...bootNeeds, 'debian13')('a zone with two satellites', () => {
       [satellite2],
     )
 
-    // It also misses harm to real clients. After a failover, only the store of the first satellite still shows that.
+    // It also misses harm to real clients. After a failover, only the store of satellite2 still shows that.
     await master.shell('touch /run/shop-web-cart')
     await startVisitors(master, shop)
     await reader.expectMails(['PROBLEM shop-cluster!Clients CRITICAL'], [satellite2])
