@@ -21,6 +21,10 @@ async function waitForRounds(cluster: Cluster, rounds: number): Promise<void> {
   await until(`${rounds} rounds of clients`, async () => ((await read()) >= rounds ? true : undefined), 180)
 }
 
+async function setWeightOfWeb2(cluster: Cluster, weight: number): Promise<void> {
+  await cluster.host('lvs1').shell(`ipvsadm -e -t ${vip}:80 -r 192.0.2.22:80 -g -w ${weight}`)
+}
+
 async function check(cluster: Cluster): Promise<string> {
   return (await cluster.host('lvs1').check('check_lvs_director', ['-t', '60', '--no-ping'])).stdout
 }
@@ -32,7 +36,10 @@ need('lab', 'binaries')('a director with idle connections', () => {
     async connections => {
       await using guest = await bootGuest()
       const cluster: Cluster = await startDirector(guest)
+      // web2 joins later, so it has none of the idle connections.
+      await setWeightOfWeb2(cluster, 0)
       await fillTable(cluster, connections)
+      await setWeightOfWeb2(cluster, 1)
       expect(await check(cluster)).toMatch(/^LVS DIRECTOR OK/)
 
       await cluster.host('web2').shell(`ip address del ${vip}/32 dev lo`)
