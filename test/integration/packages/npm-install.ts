@@ -8,7 +8,8 @@ import { registry } from '../../../plugins/index.ts'
 import { root as project } from '../../../scripts/build/bundle.ts'
 import { type BareHost, makeBareHost } from '../../support/bare-host.ts'
 import { npmFolder, type npmVersions } from '../../support/npm-downloads.ts'
-import { expectStatus, mustType, type } from './printed.ts'
+import { expectWorks } from './calls.ts'
+import { expectStatus, mustType } from './printed.ts'
 
 type Version = (typeof npmVersions)[number]
 
@@ -58,7 +59,7 @@ export async function expectInstalled(root: BareHost, prefix: string): Promise<v
   const bin = `${prefix}/bin`
   await expectStatus(root, bin)
   for (const name of Object.keys(registry))
-    expect((await type(root, `${name} --version`, bin)).stdout).toMatch(new RegExp(`^${name} \\d`))
+    await expectWorks(name, name, [...root.enter, '/usr/bin/env', `PATH=${bin}`])
   expect(await mustType(root, 'lvs-checks docs guide', bin)).toMatch(/^# /)
   const installed: string = join(root.folder, prefix, 'lib/node_modules', manifest.name)
   const completions: string[] = ['lvs-checks.bash', '_lvs-checks'].map(
