@@ -251,8 +251,8 @@ describe('what-if, with a table that an unknown program fills', () => {
       ...busy.cluster,
       services: busy.cluster.services.map(each => ({ ...each, vip: undefined })),
     }
-    const move = { before: ['lvs1'], after: ['lvs2'], vips: ['192.0.2.10'] }
-    expect(judgeCutConnections([move], marked, true).concerns).toMatchObject([
+    const moves = predictStop(busy.cluster, 'lvs1').vips.map(each => ({ ...each, failed: [] }))
+    expect(judgeCutConnections(moves, marked, true).concerns).toMatchObject([
       { rule: 'connections-would-break' },
     ])
   })

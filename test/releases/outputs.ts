@@ -143,7 +143,8 @@ function addRareFacts(facts: Snapshot): Snapshot[] {
 
 export function describeServeOutput(): string[] {
   const turns = { running: 0, waiting: 0 }
-  const idle = { turns, threads: { turns, started: 0 }, counts: { done: 0, crowdedOut: 0, broken: 0 } }
+  const counts = { done: 0, crowdedOut: 0, broken: 0 }
+  const idle = { turns, threads: { turns, started: 0 }, connections: { count: 0 }, counts }
   return describeLabels('serve', metricsOf(describeWork(idle as unknown as Runner, []))).split('\n')
 }
 
