@@ -41,7 +41,7 @@ Prints what start-up and a check cost, as ratios from one run. It takes about tw
 Only one part:
   --single       a single check of TCP or HTTP, in 20 seconds
   --short        the targets for TCP and HTTP, also under Nagios, in about six minutes
-  --status       the time to the answer of lvs-checks status, in about a minute; needs root
+  --status       the time to the answer of lvs-checks status, in under two minutes; needs root
   --large        the same for 2,000 real servers, beside the last release, in a minute; needs root, and takes --release
   --connections  the six checks with 1,000 and with 100,000 connections of IPVS, in about a minute; needs the lab
   --what-if      the time for every single failure of a large cluster, in half a minute
