@@ -49,6 +49,8 @@ export const defineClusterCheck = (code: ClusterCode): Check => ({
         return memory === undefined ? look : { ...look, memory }
       },
       isLight: ({ alarm }) => alarm !== undefined,
+      // Without its look, a dozen other services ask for themselves, and the queue only grows.
+      isUrgent: ({ about }) => about === 'clients',
       judge: (look, given) => {
         const options = withMemory(given, look.memory)
         const { alarm, previous, state, certificates } = options

@@ -1,15 +1,16 @@
-/** Lets only so many run at once. The others wait in the order in which they came. */
+/** Lets only so many run at once. The others wait in the order in which they came, but the urgent ones first. */
 export class Turns {
   running = 0
   readonly most: number
-  readonly #queue = new Set<() => void>()
+  readonly #urgent = new Set<() => void>()
+  readonly #others = new Set<() => void>()
 
   constructor(most: number) {
     this.most = most
   }
 
   get waiting(): number {
-    return this.#queue.size
+    return this.#urgent.size + this.#others.size
   }
 
   /** Takes a turn if one is free. */
@@ -20,16 +21,17 @@ export class Turns {
   }
 
   /** Takes a turn as soon as one is free. Returns false if that takes longer than `ms`. */
-  wait(ms?: number): Promise<boolean> {
+  wait(ms?: number, isUrgent: boolean = false): Promise<boolean> {
     if (this.take()) return Promise.resolve(true)
     const { promise, resolve } = Promise.withResolvers<boolean>()
+    const queue: Set<() => void> = isUrgent ? this.#urgent : this.#others
     const end = (hasTurn = true) => {
-      this.#queue.delete(end)
+      queue.delete(end)
       clearTimeout(timer)
       resolve(hasTurn)
     }
     const timer = ms === undefined ? undefined : setTimeout(end, ms, false)
-    this.#queue.add(end)
+    queue.add(end)
     return promise
   }
 
@@ -44,7 +46,7 @@ export class Turns {
   }
 
   giveBack(): void {
-    const [next] = this.#queue
+    const [next] = this.#urgent.size > 0 ? this.#urgent : this.#others
     if (next === undefined) this.running--
     else next()
   }

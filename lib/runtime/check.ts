@@ -40,6 +40,8 @@ export interface Mode<T extends Table, Facts> {
   describeImplied?(options: Given<T>): readonly string[]
   /** True if this call mostly waits for the network. `lvs-checks serve` gives all other calls a thread of their own. */
   isLight?(options: Given<T>): boolean
+  /** True if this call gets its turn in `lvs-checks serve` before the others that wait. */
+  isUrgent?(options: Given<T>): boolean
   /** True if this call checks the host that it runs on. Its findings in JSON then name this host. */
   isAboutItsHost?(options: Given<T>): boolean
   /** Collects facts as plain JSON, without judging them. */

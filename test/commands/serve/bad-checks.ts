@@ -19,9 +19,14 @@ function makeDelayedPage(): string {
 }
 
 const mode = defineMode({
-  options: { do: single(text('WHAT', 'hang'), { help: '' }), light: flag({ help: '' }) },
+  options: {
+    do: single(text('WHAT', 'hang'), { help: '' }),
+    light: flag({ help: '' }),
+    urgent: flag({ help: '' }),
+  },
   examples: [],
   isLight: ({ light }) => light,
+  isUrgent: ({ urgent }) => urgent,
   async gather(options, probes, deadline) {
     const [what, argument = ''] = options.do?.split('=') ?? []
     if (what === 'hang') {

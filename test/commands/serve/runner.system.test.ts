@@ -87,6 +87,14 @@ test.concurrent('checks wait for their turn; those that lack the time then are U
   expect(runner.turns.running).toBe(0)
 })
 
+test.concurrent('an urgent check gets its turn before those that have waited longer', async () => {
+  const { run } = makeRunner(1)
+  const calls = ['--light --do wait=500', '--light --do wait=1', '--light --do wait=2', '--light --urgent']
+  const ended: number[] = []
+  await Promise.all(calls.map((words, at) => run(words).then(() => ended.push(at))))
+  expect(ended).toEqual([0, 3, 1, 2])
+})
+
 test('a check that has lost its time while the process stood still runs again, but no later one does', async () => {
   const { run, lines } = makeRunner()
   const words = '--light --do steps -t 3'

@@ -102,7 +102,7 @@ export class Runner {
     const began = performance.now()
     const stopWatching: () => void = watchLostTime()
     const lostBefore: number = readLostTime()
-    const hasTurn = await turns.wait(ms)
+    const hasTurn = await turns.wait(ms, call.mode.isUrgent?.(call.values))
     const isStarved: boolean = readLostTime() - lostBefore >= starvedMs
     stopWatching()
     const waited = performance.now() - began
