@@ -46,7 +46,7 @@ Only one part:
   --connections  the six checks with 1,000 and with 100,000 connections of IPVS, in about a minute; needs the lab
   --what-if      the time for every single failure of a large cluster, in half a minute
   --websites     the time of lvs-checks status for 300 websites and for one, in a minute; needs root
-  --footprint    what monitoring costs the directors and the monitoring host, in 20 minutes; needs root
+  --footprint    what monitoring costs the directors and the monitoring host, in 30 minutes; needs root
 
 With --footprint:
   --only NAME      only this variant and the idle hosts; repeatable:

@@ -19,7 +19,16 @@ async function install(monitor: BootedHost): Promise<void> {
     DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends icinga2
     rm /usr/sbin/policy-rc.d /etc/icinga2/conf.d/{hosts,services,apt}.conf
     icinga2 api setup
-    icinga2 feature enable livestatus`)
+    icinga2 feature enable livestatus command`)
+}
+
+/** Some services would only run again after ten minutes. */
+export async function repeatFailedChecks(monitor: BootedHost): Promise<void> {
+  const now: number = Math.floor(Date.now() / 1000)
+  const lines: string[] = (await readResults(monitor))
+    .filter(({ name, state, intervalMinutes }) => name.includes('!') && state !== 0 && intervalMinutes > 1)
+    .map(({ name }) => `[${now}] SCHEDULE_FORCED_SVC_CHECK;${name.replace('!', ';')};${now}\n`)
+  await monitor.shell(`cat >/run/icinga2/cmd/icinga2.cmd <<'END'\n${lines.join('')}END`)
 }
 
 async function readResults(monitor: BootedHost): Promise<Result[]> {

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { BootedHost } from '../../../test/support/hosts/systemd.ts'
 import { Hosts, settleAll } from './hosts.ts'
-import { icinga } from './icinga.ts'
+import { icinga, repeatFailedChecks } from './icinga.ts'
 import { sampleMemory } from './memory.ts'
 import { askServe, listDisturbances, type MonitoringSystem, startServe } from './monitoring.ts'
 import { nagios } from './nagios.ts'
@@ -39,7 +39,8 @@ export async function measureFootprint({ variants, minutes, release }: Footprint
     await forEach(own, (variant, { monitor }) =>
       variant === 'idle' ? undefined : systemOf(variant).startChecks(monitor),
     )
-    await sleep(added.includes('clusters') ? 2 * settleMs : settleMs)
+    await sleep(settleMs)
+    await forEach(own, (variant, { monitor }) => (variant === 'clusters' ? untilSteady(monitor) : undefined))
   }
 
   const single: Variant[] = variants.filter(variant => variant !== 'clusters')
@@ -59,6 +60,18 @@ export async function measureFootprint({ variants, minutes, release }: Footprint
     if (single.length === 0) throw error
     say(`${manyClusters} clusters: ${error instanceof Error ? error.message : error}`)
     return { alone, loaded: {} }
+  }
+}
+
+/** At first, most services find no shared look, and ask for themselves. The window reports it if that does not end. */
+async function untilSteady(monitor: BootedHost): Promise<void> {
+  for (let tries = 0; tries < 20; tries++) {
+    await sleep(20_000)
+    const now: number = Date.now() / 1000
+    const found: string[] = listDisturbances(await icinga.readResults(monitor), [now - 60, now + 20])
+    say(`${found.length} services of the clusters are not steady`)
+    if (found.length === 0) return
+    await repeatFailedChecks(monitor)
   }
 }
 
