@@ -73,7 +73,7 @@ test('each verb has a help', () => {
 
 test.each([...helps, ...pages])('%s has no remains of a program', (name, text) => {
   const values =
-    /.{0,30}(?:(?<!an )\bundefined\b(?!-def)|(?<!dev\/|!= |callv\()\bnull\b|\bNaN\b|\[object |Infinity|Default: \.).{0,30}/g
+    /.{0,30}(?:(?<!an )\bundefined\b(?!-def)|(?<!dev\/|[!=]= |callv\()\bnull\b(?!-check)|\bNaN\b|\[object |Infinity|Default: \.).{0,30}/g
   const repeated = /Repeatable[^.]*\.\s+Repeatable/g
   expect([...find(text, values), ...find(text, repeated)]).toEqual([])
   // Shells have such placeholders.
