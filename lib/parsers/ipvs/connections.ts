@@ -63,6 +63,14 @@ export function findTimes(connections: readonly Connection[]): ReadonlyMap<strin
   )
 }
 
+/**
+ * The states whose time findTimes() can only guess, with that guess. Somebody has changed the time, or all these connections
+ * are idle: one look cannot tell.
+ */
+export function findGuessedTimes(connections: readonly Connection[]): ReadonlyMap<string, number> {
+  return new Map([...findTimes(connections)].filter(([state, time]) => time !== (usualTimes[state] ?? time)))
+}
+
 export function keyOf({ client, port, virtual }: Connection): string {
   return `${client} ${port} ${virtual}`
 }

@@ -1,6 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { countAnswers, withoutQueued } from '../../../lib/checks/lvs-director/path/gather/count-answers.ts'
+import {
+  countAnswers,
+  findIdleStates,
+  withoutQueued,
+} from '../../../lib/checks/lvs-director/path/gather/count-answers.ts'
 import { type Connection, keyOf, parseConnections } from '../../../lib/parsers/ipvs/connections.ts'
 
 const recorded = (name: string) =>
@@ -117,5 +121,24 @@ describe('made up', () => {
   test('ipvsadm --set has changed the times', () => {
     const fast = [connect('A', 16, 'FIN_WAIT', 9), connect('A', 16, 'SYN_RECV', 50)]
     expect(look(fast)).toBeUndefined()
+  })
+  test.each([
+    { state: 'ESTABLISHED', first: 400, second: 397, unanswered: 1 },
+    { state: 'ESTABLISHED', first: 6_000, second: 5_998, unanswered: 1 },
+    { state: 'FIN_WAIT', first: 40, second: 37, unanswered: 1 },
+    // A packet has renewed the time, so somebody has changed it.
+    { state: 'ESTABLISHED', first: 299, second: 299, unanswered: undefined },
+    { state: 'FIN_WAIT', first: 9, second: 8, unanswered: undefined },
+    // This time is the usual one, so the answer is five seconds old.
+    { state: 'ESTABLISHED', first: 898, second: 895, unanswered: undefined },
+  ])('$state with $first and then $second seconds left', ({ state, first, second, unanswered }) => {
+    const list = (left: number) => [connect('A', 16, state, left), connect('A', 16, 'SYN_RECV', 50)]
+    const [found] = countAnswers(
+      list(second),
+      undefined,
+      new Map(),
+      findIdleStates(list(first), list(second)),
+    )
+    expect(found?.servers[0]?.unanswered).toBe(unanswered)
   })
 })

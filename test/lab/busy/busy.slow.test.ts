@@ -21,8 +21,11 @@ async function waitForRounds(cluster: Cluster, rounds: number): Promise<void> {
   await until(`${rounds} rounds of clients`, async () => ((await read()) >= rounds ? true : undefined), 180)
 }
 
-async function setWeightOfWeb2(cluster: Cluster, weight: number): Promise<void> {
-  await cluster.host('lvs1').shell(`ipvsadm -e -t ${vip}:80 -r 192.0.2.22:80 -g -w ${weight}`)
+/** From then on, the youngest connection could also be a new one with a changed timeout. */
+async function untilIdle(cluster: Cluster): Promise<void> {
+  const youngest: string = `awk '$8 == "ESTABLISHED" && $9 > most { most = $9 } END { print most }' /proc/net/ip_vs_conn`
+  const isIdle = async () => Number(await cluster.host('lvs1').shell(youngest)) < 835 || undefined
+  await until('a minute without a packet', isIdle, 180)
 }
 
 async function check(cluster: Cluster): Promise<string> {
@@ -36,10 +39,8 @@ need('lab', 'binaries')('a director with idle connections', () => {
     async connections => {
       await using guest = await bootGuest()
       const cluster: Cluster = await startDirector(guest)
-      // web2 joins later, so it has none of the idle connections.
-      await setWeightOfWeb2(cluster, 0)
       await fillTable(cluster, connections)
-      await setWeightOfWeb2(cluster, 1)
+      await untilIdle(cluster)
       expect(await check(cluster)).toMatch(/^LVS DIRECTOR OK/)
 
       await cluster.host('web2').shell(`ip address del ${vip}/32 dev lo`)

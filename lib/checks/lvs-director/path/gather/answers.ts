@@ -4,7 +4,12 @@ import { groupAlike } from '../../../../core/group-alike.ts'
 import { joinWords } from '../../../../core/text.ts'
 import { parseRouteGet } from '../../../../parsers/host/route.ts'
 import { makeRouter, type RouteEntry } from '../../../../parsers/host/route-table.ts'
-import { type Connection, formatPlace, keyOf } from '../../../../parsers/ipvs/connections.ts'
+import {
+  type Connection,
+  findGuessedTimes,
+  formatPlace,
+  keyOf,
+} from '../../../../parsers/ipvs/connections.ts'
 import type { Forwarded } from '../../../../parsers/ipvs/statistics.ts'
 import type { Table } from '../../../../parsers/ipvs/table.ts'
 import { type Deadline, remaining } from '../../../../probe/deadline.ts'
@@ -18,7 +23,7 @@ import { type Failure, failure, type Outcome, success } from '../../../../probe/
 import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { type AnswerLoss, enough, enoughWitnessed, type VirtualAnswers } from '../facts.ts'
-import { countAnswers, withoutQueued } from './count-answers.ts'
+import { countAnswers, findIdleStates, withoutQueued } from './count-answers.ts'
 import type { PathRequest } from './request.ts'
 import { listUsed } from './ways.ts'
 
@@ -27,7 +32,7 @@ const patience = 2_500
 
 /**
  * Reads whether clients get answers. If many connections have just begun and nothing has been answered since, the check
- * looks again: whoever still waits then gets no answer.
+ * looks again: whoever still waits then gets no answer. It also does so if the only later answers may be idle connections.
  */
 export async function gatherAnswers(
   request: Pick<PathRequest, 'table' | 'pid' | 'takeovers' | 'localServers' | 'isPrivileged'>,
@@ -43,13 +48,16 @@ export async function gatherAnswers(
   }
   const first = await read()
   if (!first.ok) return first
-  const counted = countAnswers(first.value, await findTwoWayServers(request, first.value, probes))
+  const twoWay = await findTwoWayServers(request, first.value, probes)
+  const counted = countAnswers(first.value, twoWay)
   const used = selectUsed(counted, table)
-  if (!isUndecided(counted) && !used.some(lacksWitness)) return success(used)
+  const isHidden: boolean = mayIdleOnesHide(first.value, twoWay, counted)
+  if (!isUndecided(counted) && !used.some(lacksWitness) && !isHidden) return success(used)
   const before = used.some(isBehindNat) ? await readLiveStatistics(pid, probes) : undefined
   if (remaining(deadline) < 2 * patience) {
     const marked = await markOneWay(used, before, request, probes, deadline)
-    if (marked.some(each => lacksWitness(each) && !each.isOneWay)) noteHaste('half-open connections', probes)
+    if (isHidden || marked.some(each => lacksWitness(each) && !each.isOneWay))
+      noteHaste('half-open connections', probes)
     return success(marked)
   }
   await pause(patience, deadline)
@@ -57,14 +65,35 @@ export async function gatherAnswers(
   if (!second.ok) return success(used)
   const halfOpen = first.value.filter(({ state }) => state === 'SYN_RECV')
   const waiting = new Map(halfOpen.map(each => [keyOf(each), each.left]))
-  const again = countAnswers(second.value, await findTwoWayServers(request, second.value, probes), waiting)
+  const twoWayNow = await findTwoWayServers(request, second.value, probes)
+  const again = countAnswers(second.value, twoWayNow, waiting, findIdleStates(first.value, second.value))
   return success(await markOneWay(selectUsed(again, table), before, request, probes, deadline))
 }
 
+/** More clients would count as unanswered if the connections with a guessed time were idle. */
+function mayIdleOnesHide(
+  connections: readonly Connection[],
+  twoWay: ReadonlySet<string>,
+  counted: readonly VirtualAnswers[],
+): boolean {
+  const guessed = new Set(findGuessedTimes(connections).keys())
+  if (guessed.size === 0) return false
+  const waiting: number = countWaiting(countAnswers(connections, twoWay, undefined, guessed))
+  return waiting >= enoughWitnessed && waiting > countWaiting(counted)
+}
+
+function countWaiting(answers: readonly VirtualAnswers[]): number {
+  return answers
+    .flatMap(({ servers }) => servers)
+    .reduce((sum, each) => sum + each.unanswered + each.pending, 0)
+}
+
 /** Connections wait, but none of their clients had an answer before. That is a scan, or a service that has never worked. */
-function lacksWitness({ regulars, cut, servers, usesNat, isNeverAnswered }: VirtualAnswers): boolean {
-  const waiting: number = servers.reduce((sum, each) => sum + each.unanswered + each.pending, 0)
-  return regulars === 0 && cut < enough && waiting >= enough && Boolean(usesNat || isNeverAnswered)
+function lacksWitness(answers: VirtualAnswers): boolean {
+  const { regulars, cut, usesNat, isNeverAnswered } = answers
+  return (
+    regulars === 0 && cut < enough && countWaiting([answers]) >= enough && Boolean(usesNat || isNeverAnswered)
+  )
 }
 
 function isBehindNat(answers: VirtualAnswers): boolean {

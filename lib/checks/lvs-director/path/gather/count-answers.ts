@@ -1,5 +1,6 @@
 import {
   type Connection,
+  findGuessedTimes,
   findTimes,
   formatPlace,
   hasHandshake,
@@ -32,6 +33,8 @@ interface Attempt {
   readonly isCut: boolean
   /** Seconds since the last packet of the client. */
   readonly age: number
+  /** It may be much older than its age. */
+  readonly isIdle: boolean
   /** The connection is half-open, and has got a packet since the earlier look. */
   readonly packet?: 'new' | 'repeated'
 }
@@ -54,6 +57,15 @@ export function withoutQueued(connections: readonly Connection[], secondsAsMaste
   )
 }
 
+/** The states whose youngest connection only looks young: its time is a guess, and no packet has renewed it between two looks. */
+export function findIdleStates(first: readonly Connection[], second: readonly Connection[]): Set<string> {
+  const earlier = findGuessedTimes(first)
+  const idle = [...findGuessedTimes(second)].filter(
+    ([state, time]) => time <= (earlier.get(state) ?? 0) - betweenLooks,
+  )
+  return new Set(idle.map(([state]) => state))
+}
+
 /**
  * Counts for each virtual server and real server how many clients get an answer. With DR and TUN, the director only sees
  * what clients send: after an answer they send more, and the connection leaves the state SYN_RECV. If IPVS sees no answers,
@@ -61,11 +73,13 @@ export function withoutQueued(connections: readonly Connection[], secondsAsMaste
  * the way to IPVS.
  * @param twoWay the addresses of real servers whose answers IPVS may see
  * @param waiting the connections that had no answer a few seconds ago: their keys, and the seconds that they had left
+ * @param idle the states whose connections do not prove that their real server still answers
  */
 export function countAnswers(
   connections: readonly Connection[],
   twoWay: ReadonlySet<string> = new Set(),
   waiting?: ReadonlyMap<string, number>,
+  idle: ReadonlySet<string> = new Set(),
 ): VirtualAnswers[] {
   const times = findTimes(connections)
   const places = new Map<string, string>()
@@ -83,7 +97,7 @@ export function countAnswers(
     const isFresh = state === 'SYN_RECV' && waiting !== undefined && age <= patience
     const isRepeated = isFresh && earlier !== undefined && earlier - left < betweenLooks
     const packet = isRepeated ? 'repeated' : isFresh && earlier === undefined ? 'new' : undefined
-    return { client, server, isAnswered, isLost, isCut, age, packet }
+    return { client, server, isAnswered, isLost, isCut, age, isIdle: idle.has(state), packet }
   }
   // Most virtual servers answer all their clients.
   const doubtful = new Set<string>()
@@ -121,7 +135,9 @@ function countForOne(
 ): VirtualAnswers {
   const servers = [...Map.groupBy(attempts, ({ server }) => server)].map(([server, all]) => {
     const answered = all.filter(({ isAnswered }) => isAnswered)
-    const last = answered.reduce((least, { age }) => Math.min(least, age), Number.POSITIVE_INFINITY)
+    const last = answered
+      .filter(({ isIdle }) => !isIdle)
+      .reduce((least, { age }) => Math.min(least, age), Number.POSITIVE_INFINITY)
     const since = all.filter(({ isAnswered, age }) => !isAnswered && age < Math.min(last, recently))
     return { server, all, answered, since, last }
   })
