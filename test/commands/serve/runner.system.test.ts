@@ -79,12 +79,22 @@ test.concurrent('checks wait for their turn; those that lack the time then are U
   expect(await Promise.all(results)).toEqual([
     'BAD OK - done\n',
     expect.stringMatching(
-      /^BAD UNKNOWN - bad did not finish within 1 s: it waited .* for other checks\nhint: Raise --max-checks/,
+      /^BAD UNKNOWN - bad did not start: it waited .* for other checks\nhint: Raise --max-checks/,
     ),
     expect.stringMatching(/^BAD UNKNOWN - bad did not finish within 6 s: it waited/),
     'BAD OK - done\n',
   ])
   expect(runner.turns.running).toBe(0)
+})
+
+test.concurrent('a check gets no thread if it has too little time left to finish there', async () => {
+  const { run, runner } = makeRunner(1, { workerData: { startMs: 4_000 } })
+  runner.threads.turns.take()
+  const late = run('-t 6')
+  await until('it to wait', () => runner.threads.turns.waiting === 1 || undefined)
+  setTimeout(() => runner.threads.turns.giveBack(), 5_000)
+  expect(await late).toMatch(/^BAD UNKNOWN - bad did not start: it waited 4\.\d s for other checks/)
+  expect(runner.counts).toMatchObject({ crowdedOut: 1, broken: 0 })
 })
 
 test.concurrent('an urgent check gets its turn before those that have waited longer', async () => {

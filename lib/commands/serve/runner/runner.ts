@@ -38,6 +38,11 @@ interface Limits {
 const matchMs = 10
 /** On a busy machine, a thread needs seconds to start. */
 const threadStartMs = 30_000
+/**
+ * A check waits only this share of its time for a thread. With less time left, it would overrun and cost that thread. The next
+ * one in the queue would then lose its time to the start of a new thread, and so on.
+ */
+const shareForThread = 2 / 3
 
 /** Runs the checks of all monitoring systems. Light ones share the main thread, and each other one gets a thread. */
 export class Runner {
@@ -102,7 +107,7 @@ export class Runner {
     const began = performance.now()
     const stopWatching: () => void = watchLostTime()
     const lostBefore: number = readLostTime()
-    const hasTurn = await turns.wait(ms, call.mode.isUrgent?.(call.values))
+    const hasTurn = await turns.wait(isLight ? ms : ms * shareForThread, call.mode.isUrgent?.(call.values))
     const isStarved: boolean = readLostTime() - lostBefore >= starvedMs
     stopWatching()
     const waited = performance.now() - began
@@ -114,7 +119,8 @@ export class Runner {
       if (!late.aborted || order.signal.aborted) return result
     }
     this.counts.crowdedOut++
-    const reason = `did not finish within ${call.values.timeout} s: it waited ${(waited / 1000).toFixed(1)} s for other checks`
+    const end: string = hasTurn ? `did not finish within ${call.values.timeout} s` : 'did not start'
+    const reason = `${end}: it waited ${(waited / 1000).toFixed(1)} s for other checks`
     // A higher limit would only add to the load.
     if (isStarved) return reportOverload(call, reason)
     this.#log.seldom(`checks wait too long for their turn: raise ${option}, which is ${turns.most}`)
