@@ -10,7 +10,7 @@ import { spell } from '../../core/phrase.ts'
 import { renderText } from '../../core/render.ts'
 import { exitCodes } from '../../core/state.ts'
 import { quote } from '../../core/text.ts'
-import { Stamps, statOf } from '../../probe/files/file-changes.ts'
+import { statOf } from '../../probe/files/file-changes.ts'
 import { collectByGrowth } from '../../probe/force-gc.ts'
 import { delegateCommands } from '../../probe/programs/command.ts'
 import { codeOf, explainSystemError } from '../../probe/system-error.ts'
@@ -118,10 +118,15 @@ function prepareProcess(options: ServeOptions, registry: Loaders): [Runner, Log]
 
 /** After an upgrade, this process would answer differently than the executable. systemd starts the new one. */
 async function waitForUpgrade(): Promise<string> {
-  const program = new Stamps()
-  program.stat(process.execPath)
-  while (program.areUnchanged()) await sleep(5_000)
-  return `stopping, because ${process.execPath} was ${statOf(process.execPath) instanceof Error ? 'removed' : 'replaced'}`
+  const started: string | undefined = identifyProgram()
+  while (identifyProgram() === started) await sleep(5_000)
+  return `stopping, because ${process.execPath} was ${identifyProgram() === undefined ? 'removed' : 'replaced'}`
+}
+
+/** Not by its ctime, which also changes with a new label or a hard link. */
+function identifyProgram(): string | undefined {
+  const about = statOf(process.execPath)
+  return about instanceof Error ? undefined : `${about.dev} ${about.ino} ${about.mtimeMs}`
 }
 
 function present(finding: Finding): Result {
