@@ -138,7 +138,7 @@ async function benchFootprint({ only, minutes = '10', release }: FootprintOption
   if (!/^[1-9]\d{0,2}$/.test(minutes))
     throw new Error(`--minutes ${minutes}: use a whole number from 1 to 999`)
   const variants: Variant[] = allVariants.filter(each => only?.includes(each) ?? true)
-  const head: string = `Measured for ${minutes} min on ${describeMachine()}`
+  const head: string = `Measured for ${minutes} min (many clusters: at most 2) on ${describeMachine()}`
   const measured: Footprints = await measureFootprint({ variants, minutes: Number(minutes), release })
   const lacksClusters: boolean = variants.includes('clusters') && measured.loaded.clusters === undefined
   const gap: string = lacksClusters ? `\nThis run could not measure the ${manyClusters} clusters.\n` : ''

@@ -329,7 +329,15 @@ need(
 
   test('promtool and systemd accept the files', async () => {
     expect(written).toMatch(/^LVS OBJECTS OK - 3 files written.*verified: promtool check rules/s)
-    const run = await runProgram(['systemd-analyze', 'verify', '--man=no', `${service}`, `${timer}`])
+    // The other units of this machine may have flaws of their own.
+    const run = await runProgram([
+      'systemd-analyze',
+      'verify',
+      '--man=no',
+      '--recursive-errors=no',
+      `${service}`,
+      `${timer}`,
+    ])
     expect(run).toMatchObject({ exitCode: 0, stdout: '', stderr: '' })
   })
 
