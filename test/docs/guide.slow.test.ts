@@ -164,12 +164,15 @@ async function meetPenalty({ monitor, directors }: StockCluster): Promise<void> 
   expect(await status()).toMatch(/^shop is OK/)
 }
 
-/** Icinga 2 accepts the files for satellites. */
+/** Icinga 2 accepts the zone that a site file defines. test/integration/satellites/ plays the other steps. */
 async function addSatellites(cluster: StockCluster): Promise<void> {
   const { monitor } = cluster
   await monitor.shell(masterZones)
-  const satellites: string = blocksIn(readPage('site-file'), 'Satellites').join('')
-  expect(await monitor.shell(satellites)).toMatch(/^verified .*icinga2 /m)
+  const page: string = readPage('site-file')
+  const [zone = ''] = /(?<=`)icinga2: \{ zone: \w+, satellites: [^`]+/.exec(page) ?? []
+  const [objects = 'false'] = /^lvs-checks objects .*/m.exec(blocksIn(page, 'Satellites').join('')) ?? []
+  await monitor.shell(`echo '${zone}' >>/etc/lvs-checks/shop.yaml; rm /etc/icinga2/conf.d/lvs-*.conf`)
+  expect(await monitor.shell(`${objects}\nicinga2 daemon --validate`)).toContain('zones.d/edge')
 }
 
 /** The undo keeps what another cluster needs, and then leaves each host as it was. */
