@@ -182,7 +182,8 @@ need('lab', 'binaries')('the director believes its kernel', () => {
       await expectQuiet(cluster)
 
       await perform(cluster, { ...scene.cause, client: ': >/run/codes' })
-      await waitForCount(cluster, 'client', count.timedOut, 8)
+      // The first eight requests repeat their packets in step, so the check could watch during a pause of all of them.
+      await waitForCount(cluster, 'client', count.timedOut, 16)
       const text: string = await check(cluster, 'nobody')
       expect(text).toMatch(/^LVS DIRECTOR CRITICAL/)
       expect(text).toMatch(scene.words)
