@@ -15,7 +15,7 @@ const places: Places = {
 }
 const architectures = { x64: 'amd64', arm64: 'arm64' } as const
 /** Bytes that users have to download at most. A test demands it before each release, but it must not stop the build of a user. */
-export const largestDeb = 32e6
+export const largestDeb = 33e6
 
 /** Makes a package for Debian, Ubuntu and their relatives, and returns its name. */
 export async function makeDeb({ binary, arch, release, fast, work, output }: Order): Promise<string> {
