@@ -17,7 +17,7 @@ const haproxy = (line = ''): string =>
 const nginx = (line = ''): string =>
   `pid /run/nginx.pid;\nerror_log /run/error.log;\nevents {}\nhttp { access_log off; server { listen 81; location / {\n${line}\n} } }\n`
 
-/** Each program quotes the secret of its mistake. */
+/** Each program quotes the secret of its mistake. None stands alone after `listen`: it would be a host name, which the settings show. */
 const mistakes: readonly (readonly [haproxy: string, nginx: string, keepalived: string])[] = [
   [' http-request set-header Authorization Bearer @@', 'proxy_set_header X-Key a;\nX@@;', 'X@@1'],
   [
@@ -25,7 +25,7 @@ const mistakes: readonly (readonly [haproxy: string, nginx: string, keepalived: 
     'return "@@" a;',
     'notify_stop /bin/true\nnotify_stop "/bin/true @@"',
   ],
-  [' X@@', 'proxy_pass "ftp://a:@@@b";\nlisten "@@";', 'notify_backup "/bin/true -p @@'],
+  [' X@@', 'proxy_pass "ftp://a:@@@b";\nlisten "a:@@@b";', 'notify_backup "/bin/true -p @@'],
 ]
 
 /** A director with HAProxy in front of nginx. */
