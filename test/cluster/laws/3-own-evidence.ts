@@ -127,7 +127,7 @@ function tryState(snapshot: Snapshot, rule: string, state: 'OK' | 'WARNING' | 'C
   const own = problems.filter(each => each.rule === rule)
   // The failures of real clients replace our own failed request if they are worse.
   const isReplaced: boolean =
-    findRule('check_vip_service', rule) !== undefined &&
+    (rule === 'website-failed' || findRule('check_vip_service', rule) !== undefined) &&
     state === 'WARNING' &&
     problems.some(each => each.rule === 'requests-failing' && each.state === 'CRITICAL')
   const isObeyed: boolean =
