@@ -51,6 +51,14 @@ async function followMails(cluster: Cluster, epoch: number): Promise<Mail[]> {
   return mails
 }
 
+/** The first few requests may only prove a WARNING. That depends on the seconds at which Nagios checks. */
+function dropEarlyWarnings(mails: readonly Mail[]): Mail[] {
+  return mails.filter(({ state, time }, at) => {
+    const next: Mail | undefined = mails[at + 1]
+    return !(state === 'WARNING' && next?.state === 'CRITICAL' && next.time - time <= maxDifferenceMs)
+  })
+}
+
 function compareMails(proxy: string, real: readonly Mail[], replayed: readonly Mail[]): void {
   for (let at = 0; at < Math.max(real.length, replayed.length); at++) {
     print(`${proxy} real`, real.slice(at, at + 1))
@@ -107,7 +115,7 @@ need(
         const [player, real] = await Promise.all([cluster.play(requests, epoch), followMails(cluster, epoch)])
         expect.soft(player, `${cluster.proxy}: the player`).toMatchObject({ exitCode: 0, stdout: '' })
         print(`${cluster.proxy} log`, cluster.readAlerts(epoch))
-        compareMails(cluster.proxy, real, replayed)
+        compareMails(cluster.proxy, dropEarlyWarnings(real), replayed)
       }),
     )
   })
