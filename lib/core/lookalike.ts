@@ -1,0 +1,80 @@
+/**
+ * Characters that look like ASCII or are invisible. Web pages, word processors and Chinese input methods produce them.
+ * They are legitimate in comments, names and other free text, so a reader only asks about syntax, or about a value
+ * that it has refused.
+ */
+
+export interface Lookalike {
+  readonly kind: 'space' | 'invisible' | 'visible'
+  readonly character: string
+  /** The offset in the text. */
+  readonly index: number
+  /** `a full-width ':' (U+FF1A)`. It does not contain the character, so nobody can copy it from a message. */
+  readonly name: string
+  /** The ASCII character that belongs there. Empty for an invisible character. */
+  readonly ascii: string
+}
+
+/** The first matching row counts. Without `ascii`, the compatibility form of Unicode (NFKC) gives it. */
+const rows: readonly (readonly [characters: string, name: string, ascii?: string])[] = [
+  ['\u00a0\u202f', 'a no-break space'],
+  ['\u3000', 'a full-width space'],
+  ['\u1680\u2000-\u200a\u205f', 'a typographic space', ' '],
+  ['\u00ad', 'a soft hyphen', ''],
+  ['\u200b', 'a zero width space', ''],
+  ['\u200c\u200d\u2060', 'a zero width character', ''],
+  ['\ufeff', 'a byte order mark', ''],
+  ['\u200e\u200f\u202a-\u202e\u2066-\u2069', 'a text direction mark', ''],
+  ['\u2018-\u201b\u2032', 'a typographic quote', "'"],
+  ['\u00ab\u00bb\u201c-\u201f\u2033\u300c-\u300f', 'a typographic quote', '"'],
+  ['\u2010-\u2015\u2212', 'a typographic dash', '-'],
+  ['\u3001\uff64', 'a full-width ideographic comma', ','],
+  ['\u3002\uff61', 'a full-width ideographic full stop', '.'],
+  ['\u3010', 'a full-width bracket', '['],
+  ['\u3011', 'a full-width bracket', ']'],
+  ['\uff01-\uff5e', 'a full-width'],
+]
+
+const anyRow = new RegExp(`[${rows.map(([characters]) => characters).join('')}]`, 'g')
+const known = new Map<string, Omit<Lookalike, 'index'>>()
+
+function classify(character: string): Omit<Lookalike, 'index'> {
+  return known.getOrInsertComputed(character, () => {
+    const [, words = '', ascii = character.normalize('NFKC')] =
+      rows.find(([characters]) => new RegExp(`[${characters}]`).test(character)) ?? []
+    const code: string = character.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')
+    const name = `${words}${words === 'a full-width' ? ` ${show(ascii)}` : ''} (U+${code})`
+    return { kind: ascii === '' ? 'invisible' : ascii === ' ' ? 'space' : 'visible', character, name, ascii }
+  })
+}
+
+function show(ascii: string): string {
+  return ascii === ' ' ? 'a space' : ascii === "'" ? `"'"` : `'${ascii}'`
+}
+
+/** The lookalikes of a text, in their order. For a text of bytes, call `decodeBytes` first. */
+export function* findLookalikes(text: string): Generator<Lookalike, undefined> {
+  for (const { 0: character, index } of text.matchAll(anyRow)) yield { ...classify(character), index }
+}
+
+/** Replaces the lookalikes of a text with ASCII: all of them, or those of one kind. */
+export function toAscii(text: string, only?: Lookalike['kind']): string {
+  return text.replace(anyRow, character => {
+    const { kind, ascii } = classify(character)
+    return kind === (only ?? kind) ? ascii : character
+  })
+}
+
+/** `replace it with ':'` */
+export function adviseAscii({ ascii }: Pick<Lookalike, 'ascii'>): string {
+  return ascii === '' ? 'remove it' : `replace it with ${show(ascii)}`
+}
+
+/**
+ * Names the first lookalike of a text, to follow a subject such as "line 3" or "it":
+ * `contains a full-width ':' (U+FF1A): replace it with ':'`. Undefined if the text has none.
+ */
+export function explainLookalike(text: string): string | undefined {
+  const first: Lookalike | undefined = findLookalikes(text).next().value
+  return first && `contains ${first.name}: ${adviseAscii(first)}`
+}
