@@ -78,3 +78,18 @@ export function explainLookalike(text: string): string | undefined {
   const first: Lookalike | undefined = findLookalikes(text).next().value
   return first && `contains ${first.name}: ${adviseAscii(first)}`
 }
+
+/**
+ * Like `explainLookalike`, for a text that a reader has refused. Blames a lookalike only if the text would be valid
+ * without it, or if all the rest is ASCII: in a Chinese sentence, a full-width comma is probably not the mistake.
+ * @param isSecret only the first reason counts, so that the result reveals syntax and no part of a password
+ */
+export function blameLookalike(
+  text: string,
+  isValid?: (plain: string) => boolean,
+  isSecret: boolean = false,
+): string | undefined {
+  const plain: string = toAscii(text)
+  const isCause: boolean = plain !== text && (isValid?.(plain) || (!isSecret && /^[\s -~]*$/.test(plain)))
+  return isCause ? explainLookalike(text) : undefined
+}

@@ -1,4 +1,5 @@
 import minimist from 'minimist'
+import { blameLookalike, toAscii } from '../../core/lookalike.ts'
 import { listSome, quote } from '../../core/text.ts'
 import { hidePassword } from '../../core/typed-host.ts'
 import type { Many, Option, Table, Values } from './option.ts'
@@ -77,34 +78,33 @@ function scan(table: Table, argv: readonly string[], positional: string | undefi
   const given: GivenOption[] = []
   const words = [...argv]
   for (let word = words.shift(); word !== undefined; word = words.shift()) {
+    if (!word.startsWith('-') && resemblesOption(table, word)) refusePasted(word)
     if (word === '--') {
       for (const rest of words.splice(0)) given.push(asPositional(rest, positional))
-    } else if (hasOddDash(table, word))
-      throw new Mistake(`${quote(word)} has a typographic dash, type it again with - from the keyboard`)
-    else if (word.startsWith('--')) given.push(scanLong(table, word, words))
+    } else if (word.startsWith('--')) given.push(scanLong(table, word, words))
     else if (word.startsWith('-') && word.length > 1) given.push(...scanShort(table, word, words))
     else given.push(asPositional(word, positional))
   }
   return given
 }
 
-/** Word processors and web pages replace `-` and `--`. */
-function hasOddDash(table: Table, word: string): boolean {
-  if (isAscii(word)) return false
-  const [written = ''] = word.split('=', 1)
-  const plain: string = written.replace(/[\u2010-\u2015\u2212\uff0d]/g, '-')
-  if (plain === written || !plain.startsWith('-')) return false
-  const name: string = plain.replace(/^-+/, '')
-  return listFitting(table, name).length > 0 || Object.values(table).some(({ short }) => short === name)
+/** True if a word would be an option with ASCII characters. Word processors and web pages replace `-` and `--`. */
+function resemblesOption(table: Table, word: string): boolean {
+  const [, name = ''] = /^ *-+([^ =]*)/.exec(toAscii(word)) ?? []
+  return indexTable(table).byLetter.has(name) || listFitting(table, name).length > 0
 }
 
-function isAscii(word: string): boolean {
-  return Buffer.byteLength(word) === word.length
+/** Names a lookalike in an invalid word. The message omits what follows `=` or a space: it may be a password. */
+function refusePasted(word: string): void {
+  const typed: string = word.slice(0, /^\s*.*?(?:[\s=\uff1d]|$)/.exec(word)?.[0].length)
+  const cause: string | undefined = blameLookalike(typed)
+  if (cause !== undefined) throw new Mistake(`${quote(typed)} ${cause}`)
 }
 
 function asPositional(word: string, positional: string | undefined): GivenOption {
   if (word.trim() === '') return emptyWord
   if (positional === undefined) {
+    refusePasted(word)
     throw new Mistake(`unexpected argument ${quote(word)}, see --help`)
   }
   return { name: positional, typed: `--${positional}`, value: word }
@@ -165,6 +165,7 @@ function findLong(table: Table, written: string): string {
   if (fits.length > 1) {
     throw new Mistake(`${quote(`--${written}`)} is ambiguous: ${listSome(fits.map(name => `--${name}`))}`)
   }
+  refusePasted(`--${written}`)
   const near = findSynonym(written, Object.keys(table))
   const advice = near === undefined ? 'see --help' : `did you mean --${near}?`
   throw new Mistake(`unknown option ${quote(`--${written}`)}, ${adviseDirectors(table, written) ?? advice}`)
@@ -194,12 +195,14 @@ function scanShort(table: Table, word: string, words: string[]): GivenOption[] {
   for (let at = 1; at < word.length; at++) {
     const letter = word[at] ?? ''
     const name = indexTable(table).byLetter.get(letter)
+    if (name === undefined) refusePasted(word.slice(0, at + 1))
     if (name === undefined) throw new Mistake(unknownLetter(table, word, letter))
     const type = table[name]?.type
     if (type === 'flag' || type === 'count') {
       given.push({ name, typed: `-${letter}`, value: undefined })
       continue
     }
+    if (/\s/.test(word.charAt(at + 1))) refusePasted(word)
     given.push(take(table, name, `-${letter}`, readAttached(table[name], word.slice(at + 1)), words))
     break
   }
@@ -320,6 +323,8 @@ function readText(option: WithValue, text: string, typed: string): unknown {
   const value = option.kind.parse(text)
   if (value !== undefined) return value
   const shown = option.secret === true ? 'the value' : quote(hidePassword(text))
+  const cause = blameLookalike(text, plain => isValid(option, plain), option.secret)
+  if (cause !== undefined) throw new Mistake(`${typed}: ${shown} ${cause}`)
   const advice = option.kind.advise?.(text)
   const end = advice === undefined ? '' : `, ${advice}`
   throw new Mistake(`${typed}: ${shown} is not ${option.kind.expected}${end}`)
