@@ -73,9 +73,10 @@ function judgeFacts(facts: DriftFacts, options: DriftOptions): Finding {
   const globals =
     isWholeTable(options) && table.value.services.length > 0 ? judgeGlobals(expected.value, table.value) : []
   const readings = listReadings(drift.services, table.value, facts.load, options)
+  const byName = new Map(drift.services.map(each => [formatService(each.expected.service), each]))
   const findings = [
     ...problems
-      .map(each => fitToOrigin(each, drift.services, rules))
+      .map(each => fitToOrigin(each, byName, rules))
       .map(each => blameOwner(each, facts.otherOwner, configured)),
     ...globals,
     ...errors,

@@ -1,5 +1,5 @@
 import type { Metric } from '../../core/metric.ts'
-import { countUp, type Drift, isHealthy, type ServiceDrift } from './compare/compare.ts'
+import { countPairs, countUp, type Drift, isHealthy, type ServiceDrift } from './compare/compare.ts'
 import type { TableFacts } from './facts.ts'
 import { nameService } from './names.ts'
 import { type DriftOptions, driftOptions } from './options.ts'
@@ -43,7 +43,7 @@ export function shareOf(drift: ServiceDrift, thresholds: Thresholds): Metric {
   const isReplaced: boolean =
     thresholds['up-warning'] !== undefined && thresholds.warning === driftOptions.warning.fallback
   const warning = isReplaced ? undefined : thresholds.warning
-  const good = drift.pairs.filter(isHealthy).length
+  const good = countPairs(drift, isHealthy)
   const all = countServers(drift)
   const value = all === 0 ? undefined : Math.round((1000 * good) / all) / 10
   return { label: '', value, unit: '%', warning, critical, min: 0, max: 100 }

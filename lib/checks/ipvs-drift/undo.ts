@@ -12,7 +12,14 @@ import type { Finding } from '../../core/finding.ts'
 import { formatService } from '../../core/service.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { putServer, removeServer } from '../ipvs-commands.ts'
-import { hasQuorum, nameOf, type ServerInService, type ServiceDrift } from './compare/compare.ts'
+import {
+  countPairs,
+  hasQuorum,
+  nameOf,
+  type ServerInService,
+  type ServerPair,
+  type ServiceDrift,
+} from './compare/compare.ts'
 import { isPossibleWeight } from './compare/differences.ts'
 
 /** The commands that give a real server all that keepalived has set. */
@@ -26,13 +33,13 @@ export function restoreServer({ drift, pair: { expected, found, status } }: Serv
   if (found.port !== expected.port)
     return [putServer('-a', service, name, settings), removeServer(service, found)]
   const edit: string = putServer('-e', service, name, settings)
-  const drainsLast: boolean = settings.weight === 0 && found.weight > 0 && !keepsServer(drift)
+  const drainsLast: boolean = settings.weight === 0 && found.weight > 0 && countPairs(drift, staysInUse) === 0
   return [drainsLast ? cutting(edit, formatService(service)) : edit]
 }
 
-/** A real server that has a weight is configured with one. */
-function keepsServer({ pairs }: ServiceDrift): boolean {
-  return pairs.some(({ expected, status }) => status === 'up' && expected.real.weight > 0)
+/** True if the real server has a weight, and is configured with one. */
+function staysInUse({ expected, status }: ServerPair): boolean {
+  return status === 'up' && expected.real.weight > 0
 }
 
 /** The commands that give a sorry server all that keepalived has set. */

@@ -2,15 +2,16 @@
 
 import { type Action, elsewhere, fix, look } from '../../core/action.ts'
 import type { Finding } from '../../core/finding.ts'
-import { formatService } from '../../core/service.ts'
 import { addService, putServer } from '../ipvs-commands.ts'
 import type { ServiceDrift } from './compare/compare.ts'
 import { commandLimit } from './undo.ts'
 
+/** Virtual servers by the name that formatService() gives them. */
+type ServiceIndex = ReadonlyMap<string, ServiceDrift>
+
 /** @param rules the path of the rules file that the table was compared with */
-export function fitToOrigin(finding: Finding, services: readonly ServiceDrift[], rules?: string): Finding {
-  const named = new Set(finding.about?.services)
-  const own: ServiceDrift[] = services.filter(({ expected }) => named.has(formatService(expected.service)))
+export function fitToOrigin(finding: Finding, services: ServiceIndex, rules?: string): Finding {
+  const own: ServiceDrift[] = finding.about?.services?.flatMap(name => services.get(name) ?? []) ?? []
   const isOfTable: boolean = own.length > 0 && own.every(({ expected }) => expected.block.origin === 'table')
   if (finding.state === 'OK' || (rules === undefined && !isOfTable)) return finding
   return {
@@ -29,7 +30,7 @@ function adviseTable({ about }: Finding): Action[] {
 function adviseRules(
   finding: Finding,
   own: readonly ServiceDrift[],
-  services: readonly ServiceDrift[],
+  services: ServiceIndex,
   rules: string,
 ): Action[] {
   const save: Action = fix(`If the table is right, write the output of ipvsadm-save -n to ${rules}`)
@@ -39,7 +40,7 @@ function adviseRules(
     const load: string = `Load ${rules} with ipvsadm-restore`
     const restore: Action = commands.length > commandLimit ? fix(load) : fix('Restore it', commands)
     // An empty table must not replace the file.
-    return own.length === services.length ? [restore] : [restore, save]
+    return own.length === services.size ? [restore] : [restore, save]
   }
   const undo: Action =
     finding.actions?.find(isWithoutKeepalived) ?? look(`Compare ${rules} with the table`, 'ipvsadm -Sn')

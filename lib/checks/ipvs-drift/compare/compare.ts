@@ -12,7 +12,7 @@ import {
 } from './differences.ts'
 import { type Configured, type ExpectedServer, type ExpectedService, listExpected } from './expected.ts'
 import { deduceRate, fitsUsualRate } from './jiffies.ts'
-import { findTwinRole, type TwinRole } from './twin.ts'
+import { findTwinRole, type TwinRole, type Verdicts } from './twin.ts'
 
 /** A configured real server, and what the kernel has of it. */
 export interface ServerPair {
@@ -75,9 +75,10 @@ export function compare(
   const { found, strays } = matchServices(services, table.services)
   const timeouts = table.source === 'proc' ? services.flatMap(each => timeoutsOf(each, found.get(each))) : []
   const rate = table.source === 'proc' ? (table.hz ?? deduceRate(timeouts)) : 1
+  const verdicts = new Map(health.map(each => [`${each.service} ${each.server}`, each.verdict]))
   const isInconsistent = rate === undefined && timeouts.every(fitsUsualRate)
   return {
-    services: services.map(each => pairServers(each, found.get(each), rate, addresses, health)),
+    services: services.map(each => pairServers(each, found.get(each), rate, addresses, verdicts)),
     // Those that were not compared may be configured, too.
     strays: excess ? [] : strays,
     inconsistentTimeouts: isInconsistent ? timeouts.map(({ service }) => service) : [],
@@ -100,8 +101,24 @@ export function listServers(services: readonly ServiceDrift[]): ServerInService[
   return services.flatMap(drift => drift.pairs.map(pair => ({ drift, pair })))
 }
 
-export function countUp({ pairs }: ServiceDrift): number {
-  return pairs.filter(({ status }) => status === 'up').length
+const counts = new WeakMap<ServiceDrift, Map<unknown, number>>()
+
+/**
+ * Counts the real servers that pass a test. Each of them may have a finding that asks for this number, so it is cached.
+ * @param test a named function, because it is the key of the cache
+ */
+export function countPairs(drift: ServiceDrift, test: (pair: ServerPair) => boolean): number {
+  return counts
+    .getOrInsertComputed(drift, () => new Map())
+    .getOrInsertComputed(test, () => drift.pairs.filter(test).length)
+}
+
+export function countUp(drift: ServiceDrift): number {
+  return countPairs(drift, isUp)
+}
+
+function isUp({ status }: ServerPair): boolean {
+  return status === 'up'
 }
 
 export function totalWeight({ pairs }: ServiceDrift): number {
@@ -117,10 +134,11 @@ export function hasQuorum(drift: ServiceDrift): boolean {
 function matchServices(expected: readonly ExpectedService[], services: readonly TableService[]) {
   const left = new Map(services.map(each => [formatService(each.service), each]))
   const found = new Map<ExpectedService, TableService>()
+  const marks = indexMarks(services)
   // Certain keys go first, so that a guess never takes the virtual server of another.
   for (const keyOf of [({ service }: ExpectedService) => formatService(service), guessKey]) {
     for (const each of expected) {
-      const key = found.has(each) ? undefined : keyOf(each, left)
+      const key = found.has(each) ? undefined : keyOf(each, left, marks)
       const service = key === undefined ? undefined : left.get(key)
       if (key === undefined || service === undefined) continue
       found.set(each, service)
@@ -130,22 +148,33 @@ function matchServices(expected: readonly ExpectedService[], services: readonly 
   return { found, strays: [...left.values()] }
 }
 
+/** The keys of the firewall marks, by their family and the name of a real server. */
+type MarkIndex = ReadonlyMap<string, Set<string>>
+
+function indexMarks(services: readonly TableService[]): MarkIndex {
+  const marks = new Map<string, Set<string>>()
+  for (const { service, servers } of services)
+    for (const server of service.kind === 'fwmark' ? servers : [])
+      marks.getOrInsert(`${service.family} ${nameOf(server)}`, new Set()).add(formatService(service))
+  return marks
+}
+
 /** The key of a firewall mark whose family is unknown, or whose number keepalived has chosen. */
 function guessKey(
   { service, chosenMark, servers }: ExpectedService,
   left: ReadonlyMap<string, TableService>,
+  marks: MarkIndex,
 ): string | undefined {
   if (service.kind !== 'fwmark') return undefined
   const otherKey = formatService({ ...service, family: service.family === 4 ? 6 : 4 })
   if (left.get(otherKey)?.familyAssumed === true) return otherKey
   if (!chosenMark) return undefined
-  const names = new Set(servers.map(({ name }) => name))
-  const [key] =
-    [...left].find(([, each]) => {
-      const isLike = each.service.kind === 'fwmark' && each.service.family === service.family
-      return isLike && each.servers.some(server => names.has(nameOf(server)))
-    }) ?? []
-  return key
+  for (const { name } of servers) {
+    const keys = marks.get(`${service.family} ${name}`) ?? new Set()
+    // Many groups may share a real server. Each key is removed, so that the next group does not try it again.
+    for (const key of keys) if (keys.delete(key) && left.has(key)) return key
+  }
+  return undefined
 }
 
 function timeoutsOf({ service, block }: ExpectedService, found: TableService | undefined) {
@@ -160,7 +189,7 @@ function pairServers(
   found: TableService | undefined,
   rate: number | undefined,
   addresses: DriftFacts['addresses'],
-  health: readonly HealthFact[],
+  verdicts: Verdicts,
 ): ServiceDrift {
   if (found === undefined) {
     const nothing = { pairs: [], strays: [], sorry: undefined, sorryDifferences: [], differences: [] }
@@ -173,7 +202,7 @@ function pairServers(
     left.delete(name)
     return server
   }
-  const twin = findTwinRole(expected, left, health)
+  const twin = findTwinRole(expected, left, verdicts)
   const isShared = expected.servers.some(({ name }) => name === expected.sorry?.name)
   const sorry =
     expected.sorry && (!isShared || twin === 'sorry server') ? take(expected.sorry.name) : undefined

@@ -1,7 +1,10 @@
 import { formatService } from '../../../core/service.ts'
 import type { TableServer } from '../../../parsers/ipvs/table.ts'
-import type { HealthFact } from '../facts.ts'
+import type { Verdict } from '../../../probe/host/health/verdict.ts'
 import type { ExpectedService } from './expected.ts'
+
+/** The results of repeated health checks, by `VIRTUAL_SERVER REAL_SERVER`. */
+export type Verdicts = ReadonlyMap<string, Verdict>
 
 /** Whose entry the kernel has. `either`: only the health check of the real server can tell. */
 export type TwinRole = 'real server' | 'sorry server' | 'either'
@@ -15,7 +18,7 @@ export type TwinRole = 'real server' | 'sorry server' | 'either'
 export function findTwinRole(
   { service, block: { quorum, hysteresis }, servers, sorry }: ExpectedService,
   entries: ReadonlyMap<string, TableServer>,
-  health: readonly HealthFact[],
+  verdicts: Verdicts,
 ): TwinRole | undefined {
   const twin = servers.find(({ name }) => name === sorry?.name)
   const found = twin && entries.get(twin.name)
@@ -28,8 +31,7 @@ export function findTwinRole(
   if (hasOwnMethod && found.forward === sorry?.real.method) return 'sorry server'
   const weight = real.dynamicWeight ? found.weight : real.weight
   if (weight < Math.max(1, quorum - hysteresis)) return 'sorry server'
-  const key = formatService(service)
-  const verdict = health.find(each => each.service === key && each.server === name)?.verdict
+  const verdict = verdicts.get(`${formatService(service)} ${name}`)
   if (real.checkers.length === 0 || verdict?.result === 'passed') {
     // Within the hysteresis, a lost quorum stays lost.
     return weight !== 1 && weight < quorum + hysteresis ? 'sorry server' : 'real server'

@@ -39,20 +39,22 @@ export function chooseChecks(
   const turn = makeTurn(now)
   const down = services.map(drift => [
     ...listTwinChecks(drift, runsScripts),
-    ...drift.pairs
-      .filter(pair => isFailed(pair) && !isInDoubt(drift, pair))
-      .flatMap(pair => pickCheck(drift, pair, turn, runsScripts) ?? []),
+    ...drift.pairs.flatMap((pair, at) =>
+      isFailed(pair) && !isInDoubt(drift, pair) ? (pickCheck(drift, pair, at, turn, runsScripts) ?? []) : [],
+    ),
   ])
   // The first of each virtual server, then the second of each, and so on.
-  const longest = Math.max(0, ...down.map(({ length }) => length))
-  const inTurns = Array.from({ length: longest }, (_, at) => down.flatMap(each => each[at] ?? [])).flat()
+  const inTurns = down
+    .flatMap(own => [...own.entries()])
+    .sort(([one], [other]) => one - other)
+    .map(([, candidate]) => candidate)
   const start = turn(services.length)
   const up = [...services.slice(start), ...services.slice(0, start)]
     .slice(0, sampledServices)
     .flatMap(drift => {
       const own = drift.pairs.filter(pair => pair.status === 'up' && !isInDoubt(drift, pair))
       const pair = own[turn(own.length)]
-      const candidate = pair === undefined ? undefined : pickCheck(drift, pair, turn, runsScripts)
+      const candidate = pair && pickCheck(drift, pair, drift.pairs.indexOf(pair), turn, runsScripts)
       return candidate === undefined || !isQuick(candidate.checker) ? [] : [candidate]
     })
   const chosen = limitTo(totalLimit - 1, inTurns)
@@ -103,13 +105,14 @@ function canRepeat({ address, question }: Checker, runsScripts: boolean): boolea
 function pickCheck(
   drift: ServiceDrift,
   pair: ServerPair,
+  position: number,
   turn: Turn,
   runsScripts: boolean,
 ): CheckCandidate | undefined {
   const able = listChecks(pair).filter(each => canRepeat(each, runsScripts))
   // Only this check shows that a server is a standby, so each run needs it.
   const ofRole = isFailed(pair) ? able.find(each => findRoleQuestion(each).asksRole) : undefined
-  const checker = ofRole ?? able[(turn(able.length) + drift.pairs.indexOf(pair)) % able.length]
+  const checker = ofRole ?? able[(turn(able.length) + position) % able.length]
   return checker && toCandidate(drift, pair, checker)
 }
 

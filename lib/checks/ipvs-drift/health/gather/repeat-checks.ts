@@ -72,7 +72,7 @@ export async function repeatChecks(
     const needs = Math.ceil((deadline.elapsed() + needed) / 5000) * 5
     return {
       ...facts,
-      health: answers.map(each => ({ ...toFact(each), ...(doubtful.includes(each) && { needs }) })),
+      health: answers.map(each => ({ ...toFact(each), ...(contradictsTable(each) && { needs }) })),
     }
   }
   await pause(seconds * 1000, deadline)
@@ -91,7 +91,7 @@ export async function repeatChecks(
   const open = ignored.filter(each => !isUnconnected(each))
   const again = await ask(closed, probes, deadline)
   const health = [
-    ...answers.filter(each => !ignored.includes(each)).map(toFact),
+    ...[...new Set(answers).difference(new Set(ignored))].map(toFact),
     ...again.filter(contradictsTable).map(answer => ({ ...toFact(answer), ignoredFor: seconds })),
     ...open.map(answer => ({ ...toFact(answer), ignoredFor: seconds, isOnce: true as const })),
   ]
