@@ -7,7 +7,7 @@ import { Session } from 'node:inspector/promises'
 export async function countSteps(work: () => Promise<unknown>): Promise<number> {
   const { includes, indexOf } = Array.prototype
   let steps = 0
-  const counting = (search: typeof includes | typeof indexOf) =>
+  const counting = (search: (item: unknown, from?: number) => unknown) =>
     function (this: unknown[], item: unknown, from?: number): unknown {
       steps += indexOf.call(this, item, from) + 1 || this.length
       return search.call(this, item, from)
