@@ -24,7 +24,8 @@ export function nearest(
  * Names the one or two candidates that a wrong word may mean, or else a few of them.
  * @param elsewhere where to find them, if they are many and none is similar
  */
-export function advise(word: string, candidates: readonly string[], elsewhere?: string): string {
+export function advise(word: string, names: readonly string[], elsewhere?: string): string {
+  const candidates = [...new Set(names)]
   const near = nearest(word, candidates)
   const meant = near === undefined ? related(word, candidates).slice(0, 2) : [near]
   if (meant.length > 0) return `did you mean ${meant.join(' or ')}?`

@@ -28,6 +28,10 @@ test('a long word is not similar to every name', () => {
 })
 
 describe('advice about a wrong word', () => {
+  test('offers a name once, although several checks have it', () => {
+    expect(advise('door', ['door-failed', 'slow', 'door-failed'])).toBe('did you mean door-failed?')
+  })
+
   const rules = [
     'pair-vrid',
     'duplicate-vrid',

@@ -40,5 +40,5 @@ export async function chooseSiteFiles(
   const chosen = [names, paths.map(nameAfterFile)]
     .map(choice => paths.filter((_, at) => choice[at] === name))
     .find(({ length }) => length > 0)
-  return chosen ?? `--cluster: unknown cluster ${quote(name)}, ${advise(name, [...new Set(names)])}`
+  return chosen ?? `--cluster: unknown cluster ${quote(name)}, ${advise(name, names)}`
 }
