@@ -15,6 +15,7 @@ import { directorConfig } from '../lab/topologies/lvs/config.ts'
 import { stayOffline } from '../support/offline.ts'
 import { writeAnswers } from './answers.ts'
 import { recordCorpus } from './corpus/record.ts'
+import { recordEvents } from './events/record.ts'
 import { clusters, fixtures, siteOf } from './fixtures.ts'
 import { recordHosts } from './hosts/record.ts'
 import { recordStored } from './stored/record.ts'
@@ -33,6 +34,7 @@ if (existsSync(folder)) {
 await recordCorpus(version, join(root, 'dist/lvs-checks'))
 await recordStored(version, join(root, 'dist/lvs-checks'))
 await recordHosts()
+await recordEvents()
 mkdirSync(sites)
 try {
   cpSync(dirname(siteOf('shop')), sites, { recursive: true })

@@ -5,60 +5,25 @@ import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { writeSavedLook } from '../../../lib/cluster/wire/saved-look.ts'
 import { packSettings } from '../../../lib/cluster/wire/settings/pack.ts'
 import type { Section } from '../../../lib/cluster/wire/settings/schema.ts'
-import type { Setting } from '../../../lib/core/setting.ts'
-import { balancing, type Director, pair, stopped, vip } from '../../checks/lvs-failover/cluster.ts'
+import { stopped, vip } from '../../checks/lvs-failover/cluster.ts'
 import { askWhatIf } from '../../lab/runner/answers.ts'
-import { lookAt } from '../saved-looks.ts'
+import {
+  afterStop,
+  config,
+  healthy,
+  kernel,
+  links,
+  makeSection,
+  master,
+  see,
+  start,
+  table,
+} from './failover-snapshots.ts'
 
-const start: number = new Date(2026, 2, 14, 12).getTime()
 const day: number = 86_400
 
 /** Seconds after the start, and what a run sees then. */
 type Run = readonly [seconds: number, snapshot: Snapshot]
-
-function makeSection(name: string, kind: Section['kind'], ...settings: readonly Setting[]): Section {
-  return { name, kind, used: packSettings(settings) }
-}
-
-const config: Section = {
-  ...makeSection('keepalived.conf', 'keepalived', { name: 'priority', value: '100', isOwn: true }),
-  scripts: 1,
-}
-const links = (mtu: string): Section => makeSection('links', 'link', { name: 'MTU', value: mtu })
-const kernel = (boot: string): Section =>
-  makeSection('kernel', 'program', { name: 'start', value: boot, isOwn: true })
-const table = (method: string, ...servers: readonly string[]): Section =>
-  makeSection(
-    'IPVS table',
-    'ipvs',
-    ...servers.map(value => ({
-      name: 'real server',
-      value,
-      block: [{ name: 'forwarding method', value: method }],
-    })),
-  )
-
-/** A pair with SNAT. */
-async function see(first: Partial<Director> = {}, second: Partial<Director> = {}): Promise<Snapshot> {
-  const look: Snapshot = await lookAt(
-    pair(balancing({ method: 'NAT' }), first, second),
-    `services: { "${vip}:80": { check: tcp } }\n`,
-  )
-  const views = ['lvs1', 'lvs2', 'web1', 'web2'].map(host => ({
-    ...look.views.find(each => each.host === host),
-    host,
-    kernel: { settings: {}, services: [] },
-    settings: [
-      links('1500'),
-      kernel('@1'),
-      ...(host.startsWith('lvs') ? [config, table('NAT', 'a', 'b')] : []),
-    ],
-  }))
-  const reports = look.reports.map(each =>
-    each.host.startsWith('web') ? { ...each, observed: { ...each.observed, usesGatewayVip: false } } : each,
-  )
-  return { ...look, views, reports }
-}
 
 function change(look: Snapshot, host: string, section: Section): Snapshot {
   const views = look.views.map(view =>
@@ -69,12 +34,6 @@ function change(look: Snapshot, host: string, section: Section): Snapshot {
   return { ...look, views }
 }
 
-const master: Partial<Director> = {
-  role: 'MASTER',
-  instance: { past: { upsets: [], master: { kind: 'failover', since: start + 30_000 } } },
-}
-const healthy: Snapshot = await see()
-const afterStop: Snapshot = await see(stopped, master)
 const unlogged: Snapshot = await see(stopped, { role: 'MASTER' })
 const afterDeath: Snapshot = {
   ...afterStop,
