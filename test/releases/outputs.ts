@@ -5,7 +5,7 @@ import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import type { Runner } from '../../lib/commands/serve/runner/runner.ts'
 import { describeWork } from '../../lib/commands/serve/status.ts'
 import { renderStatusJson, renderStatusMetrics } from '../../lib/commands/status/output/data.ts'
-import { makeStatus } from '../../lib/commands/status/output/status.ts'
+import { makeStatus, type Status } from '../../lib/commands/status/output/status.ts'
 import type { Action } from '../../lib/core/action.ts'
 import { type About, type Finding, metricsOf } from '../../lib/core/finding.ts'
 import type { Metric, Unit } from '../../lib/core/metric.ts'
@@ -15,9 +15,11 @@ import { defaultsOf } from '../../lib/runtime/cli/parse.ts'
 import { world } from '../../lib/runtime/real-probes.ts'
 import { run } from '../../lib/runtime/run.ts'
 import { measured, withRareSeries } from '../cluster/metrics/scenes.ts'
-import { listRecorded, recorded } from '../lab/runner/recorded.ts'
+import { openLook } from '../lab/runner/look-files.ts'
+import { listRecorded, readLook, recorded } from '../lab/runner/recorded.ts'
 import { listKeys } from './keys.ts'
 import { describeLabels } from './labels.ts'
+import { playStoredSnapshots } from './stored/snapshots.ts'
 
 // The compiler demands every key of these types, so the sample cannot fall behind them.
 const range: Required<Range> = { start: 0, end: 1, inside: false, atEnd: true }
@@ -104,16 +106,35 @@ export async function describeCheckOutput(): Promise<string[]> {
   ]
 }
 
-/** The same for `lvs-checks status`, over all scenes that the lab has recorded. The facts of a problem have the keys of a check. */
-export function describeStatusOutput(): string[] {
+/** Recordings outside of lvs/ with a key that only appears in some states. status-json.slow.test.ts finds a missing one. */
+const withRareKeys = [
+  'incidents/missed-deployment',
+  'pairs/no-sync-group',
+  'pairs/nothing-tracks',
+  'pairs/notify-did-not-start-proxy',
+  'pairs/planned-proxy-work',
+  'pairs/planned-work',
+  'random-changes/dr/lb-kind-3',
+  'random-changes/haproxy/nofile-of-haproxy-2',
+  'random-changes/nginx/input-policy-2',
+]
+
+/** The lines of the public surface for one JSON output of `status`. The facts of a problem have the keys of a check. */
+export function describeStatusJson(status: Status): string[] {
+  return listKeys(JSON.parse(renderStatusJson(status, [])))
+    .filter(key => !/\.(?:about|values|actions\[\]|phrase)\./.test(key))
+    .map(key => `json status: ${key}`)
+}
+
+/** JSON keys, metrics and perfdata labels of `lvs-checks status`, over recorded scenarios. */
+export async function describeStatusOutput(): Promise<string[]> {
   const options = defaultsOf({ ...commonOptions, ...clusterOptions })
-  const scenes = listRecorded().map(recorded)
-  const lines = [...scenes, ...scenes.slice(0, 1).flatMap(addRareFacts)].flatMap(facts => {
+  const scenes = [...listRecorded().map(recorded), ...withRareKeys.map(readLook).map(openLook)]
+  const others = [...scenes.slice(0, 1).flatMap(addRareFacts), ...(await playStoredSnapshots())]
+  const lines = [...scenes, ...others].flatMap(facts => {
     const status = makeStatus(facts, 3600)
     return [
-      ...listKeys(JSON.parse(renderStatusJson(status, [])))
-        .filter(key => !/\.(?:about|values|actions\[\]|phrase)\./.test(key))
-        .map(key => `json status: ${key}`),
+      ...describeStatusJson(status),
       ...listMetrics(renderStatusMetrics(status)).map(line => `metric status: ${line}`),
       ...describeLabels('check_lvs_cluster', metricsOf(judgeCluster(status.cluster, options))).split('\n'),
     ]

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import * as z from 'zod'
 import { siteSchema } from '../../lib/cluster/site/file/site.ts'
 import { statusOptions } from '../../lib/cluster/site/options/options.ts'
+import { lookSchema } from '../../lib/cluster/wire/look.ts'
 import { answerSchema } from '../../lib/cluster/wire/read-answer.ts'
 import { diffOptions } from '../../lib/commands/diff/options.ts'
 import { doorOptions } from '../../lib/commands/door/options.ts'
@@ -74,7 +75,9 @@ export async function renderSurface(): Promise<string> {
       readFileSync(path, 'utf8').split('\n'),
     ),
     ...(await describeCheckOutput()),
-    ...describeStatusOutput(),
+    ...(await describeStatusOutput()),
+    // No scene has every optional key of a snapshot.
+    ...keysOf(lookSchema).flatMap(key => (key.includes(' takes ') ? [] : `json status: facts.${key}`)),
     ...(await describeWhatIfOutput()),
     ...describeServeOutput(),
     ...keysOf(siteSchema).map(key => `site ${key}`),

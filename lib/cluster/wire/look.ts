@@ -133,7 +133,7 @@ export const lookSchema = z.object({
   hasNoStore: flag,
   /** Runs with the same observer have the same rights on the hosts. It begins with `service` or `person`. */
   observer: name.optional(),
-  /** 0.12.0 has these two instead of sightings. */
+  /** 0.12.0 has these two instead of sightings. The JSON of `status` derives them from the sightings. */
   spells: z.array(sightingSchema).max(1_000).optional(),
   outages: z.array(z.object({ service: name, pool: name.optional(), isOfPage: flag, seconds })).optional(),
   /** The changes of settings that earlier looks have seen. */

@@ -1,6 +1,7 @@
 /** 0.12.0 kept spells, onsets and outages apart, in its store and in its snapshots. */
 import type { Snapshot } from './look.ts'
 import type { SettingsPast } from './settings/schema.ts'
+import { identifySighting, measureSince } from './sighting-times.ts'
 import type { Sighting } from './sightings.ts'
 
 /** The spells and the onsets of such a snapshot already include its own run. */
@@ -10,6 +11,41 @@ export function readOlderSightings({ spells = [], past, outages = [], ended }: S
     ...readOnsets(past?.onsets ?? [], ended),
     ...outages.map(each => readOutage(each, ended - each.seconds * 1000)),
   ]
+}
+
+const spellKinds: readonly Sighting['kind'][] = ['lost server', 'absence', 'downtime', 'fault']
+const maxOutageAgeMs: number = 600_000
+
+/**
+ * Adds `spells`, `outages` and `past.onsets` to a snapshot, because 0.12.0 has released them in the JSON of `status`.
+ * @param current the sightings that include the run of this snapshot
+ */
+export function addOlderKeys(snapshot: Snapshot, current: readonly Sighting[]): Snapshot {
+  const { sightings, past, ended, hasNoStore } = snapshot
+  if (sightings === undefined || hasNoStore) return snapshot
+  const spells = current.filter(({ kind }) => spellKinds.includes(kind))
+  const earlier = sightings.list.filter(each => each.kind === 'outage' && ended - each.last < maxOutageAgeMs)
+  const latest = new Map(
+    earlier.sort((one, other) => one.last - other.last).map(each => [identifySighting(each), each]),
+  )
+  const outages = [...latest.values()].map(({ subject: service, pool, isOfPage, last }) => ({
+    service,
+    pool,
+    isOfPage,
+    seconds: measureSince(last, snapshot),
+  }))
+  const onsets = current
+    .filter(({ kind, after }) => kind === 'problem' && after === undefined)
+    .map(({ subject: problem, before: time, active = [] }) => ({
+      problem,
+      before: time === undefined ? undefined : { time, active },
+    }))
+  return {
+    ...snapshot,
+    spells: spells.length > 0 ? spells : undefined,
+    outages: outages.length > 0 ? outages : undefined,
+    past: past && { ...past, onsets },
+  }
 }
 
 export function readOnsets(onsets: SettingsPast['onsets'], last: number): Sighting[] {

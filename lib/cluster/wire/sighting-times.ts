@@ -1,6 +1,7 @@
 /** How long a sighting counts. The quick scripts need that, so this file loads no schema. */
 import { maxPastSeconds } from '../../balancers/traffic/traffic.ts'
 import { storedFiles } from '../../probe/files/stored-files.ts'
+import type { Snapshot } from './look.ts'
 import type { Replica } from './replication.ts'
 import type { Seen, Sighting } from './sightings.ts'
 
@@ -30,6 +31,11 @@ export function isCurrent(
     default:
       return now - (after ?? now) < Math.max(60 * minuteMs, minKeptMs)
   }
+}
+
+/** Returns the seconds from a time to the end of a snapshot. */
+export function measureSince(time: number, { ended }: Snapshot): number {
+  return Math.max(0, Math.ceil((ended - time) / 1000))
 }
 
 export function isWaitingReplica({ state }: Replica): boolean {

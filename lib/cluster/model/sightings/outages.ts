@@ -13,10 +13,6 @@ export function listEarlierSightings(snapshot: Snapshot, kind: Sighting['kind'])
   )
 }
 
-export function measureSince(time: number, { ended }: Snapshot): number {
-  return Math.max(0, Math.ceil((ended - time) / 1000))
-}
-
 /** @param pool undefined for a website or a program */
 export function isOutageOf(outage: Seen, services: readonly string[], pool: Pool | undefined): boolean {
   return services.includes(outage.subject) && (pool === undefined || (outage.pool ?? pool.name) === pool.name)

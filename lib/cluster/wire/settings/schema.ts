@@ -59,7 +59,7 @@ export const onsetsSchema = z.array(z.object({ problem: name, before: goodLookSc
 
 export const pastSchema = z.object({
   hosts: z.array(hostPastSchema),
-  /** Only 0.12.0 fills this list. It refuses a snapshot without it. */
+  /** Only 0.12.0 and the JSON of `status` fill this list. 0.12.0 refuses a snapshot without it. */
   onsets: onsetsSchema,
 })
 export type SettingsPast = TypeOf<typeof pastSchema>

@@ -7,6 +7,7 @@ import { publishDifference } from '../../../cluster/model/settings/words.ts'
 import { families } from '../../../cluster/tell/metrics/families.ts'
 import { listClusterSamples } from '../../../cluster/tell/metrics/samples.ts'
 import { measureCluster } from '../../../cluster/tell/rates.ts'
+import { addOlderKeys } from '../../../cluster/wire/older-sightings.ts'
 import { spellHint } from '../../../core/action.ts'
 import { spell } from '../../../core/phrase.ts'
 import { renderPrometheus } from '../../../core/prometheus.ts'
@@ -62,7 +63,7 @@ function describeStatus(status: Status): object {
     evidence: publishEvidence(cluster),
     picture,
     timeline,
-    facts: look,
+    facts: addOlderKeys(look, cluster.sightings),
   }
 }
 

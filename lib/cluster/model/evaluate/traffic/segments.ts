@@ -11,11 +11,12 @@ import { joinWords } from '../../../../core/text.ts'
 import { clusterRules } from '../../../rules/cluster.ts'
 import type { View } from '../../../wire/answer.ts'
 import type { Snapshot } from '../../../wire/look.ts'
+import { measureSince } from '../../../wire/sighting-times.ts'
 import type { Segments } from '../../../wire/traffic.ts'
 import type { Facts } from '../../facts.ts'
 import type { Parts } from '../../parts.ts'
 import type { Problem } from '../../problem.ts'
-import { listEarlierSightings, measureSince } from '../../sightings/outages.ts'
+import { listEarlierSightings } from '../../sightings/outages.ts'
 import { findLimits } from '../../traffic.ts'
 
 interface Loss {

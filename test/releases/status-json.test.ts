@@ -1,0 +1,44 @@
+/** The keys of `facts` that only appear in some states. A key that stays in the schema to read old files does not count. */
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import { renderStatusJson } from '../../lib/commands/status/output/data.ts'
+import { makeStatus } from '../../lib/commands/status/output/status.ts'
+import { playRun } from '../cluster/next-run.ts'
+import { openLook } from '../lab/runner/look-files.ts'
+import { deafProbes, makeStore } from '../support/probes.ts'
+import { listReleasesSince } from './fixtures.ts'
+import { listKeys } from './keys.ts'
+import { locateStored, stages } from './stored/scene.ts'
+import { playStoredSnapshots, readSnapshots } from './stored/snapshots.ts'
+
+function printFacts(snapshot: Snapshot): Snapshot {
+  return JSON.parse(renderStatusJson(makeStatus(snapshot))).facts
+}
+
+const printed = new Set((await playStoredSnapshots()).map(printFacts).flatMap(listKeys))
+
+test.each(listReleasesSince('0.11.0'))('status prints each key of the snapshots of %s', release => {
+  const released = new Set(readSnapshots(release).flatMap(listKeys))
+  expect(released.size).toBeGreaterThan(100)
+  expect([...released.difference(printed)]).toEqual([])
+})
+
+test('spells, outages and onsets follow an incident as in 0.12.0', async () => {
+  const probes = { ...deafProbes, store: makeStore() }
+  // 0.12.0 had more runs between these snapshots, so only the times of the onsets can be equal.
+  const select = ({ spells, past }: Snapshot) => ({
+    spells: spells?.map(({ kind, subject, after }) => [kind, subject, after === undefined]),
+    onsets: past?.onsets.toSorted((one, other) => one.problem.localeCompare(other.problem)),
+  })
+  const outages: Snapshot['outages'][] = []
+  for (const stage of Object.keys(stages)) {
+    const released = openLook(readFileSync(locateStored('0.12.0', 'looks', `${stage}.json`), 'utf8'))
+    const taken = { ...released, spells: undefined, outages: undefined, past: undefined }
+    const today = printFacts(await playRun(taken, probes))
+    expect(select(today), stage).toEqual(select(released))
+    outages.push(today.outages)
+  }
+  const outage = (port: number, seconds: number) => ({ service: `TCP 192.0.2.10:${port}`, seconds })
+  expect(outages).toEqual([undefined, undefined, [outage(80, 12)], [outage(80, 10), outage(8080, 10)]])
+})

@@ -1,0 +1,27 @@
+/** The snapshots that the releases have saved. Each is also the value of `facts` in the JSON of `status`. */
+import { globSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
+import { playRun } from '../../cluster/next-run.ts'
+import { openLook } from '../../lab/runner/look-files.ts'
+import { deafProbes, makeStore } from '../../support/probes.ts'
+import { fixtures, releases } from '../fixtures.ts'
+
+/** Returns the snapshots of a release, oldest first. */
+export function readSnapshots(release: string): Snapshot[] {
+  return globSync(join(fixtures, release, '**/{look.json,looks/*.json}'))
+    .map(path => openLook(readFileSync(path, 'utf8')))
+    .sort((one, other) => one.ended - other.ended)
+}
+
+/**
+ * Returns the snapshots of the newest release: as they were saved, and as consecutive runs of today's code.
+ * Some keys only appear after an earlier run, so a single recording cannot show them.
+ */
+export async function playStoredSnapshots(): Promise<Snapshot[]> {
+  const probes = { ...deafProbes, store: makeStore() }
+  const saved = readSnapshots(releases.at(-1) ?? '')
+  const played: Snapshot[] = []
+  for (const snapshot of saved) played.push(await playRun(snapshot, probes))
+  return [...saved, ...played]
+}
