@@ -19,6 +19,7 @@ export interface Schema {
   readonly additionalProperties?: Schema | boolean
   readonly items?: Schema | boolean
   readonly anyOf?: readonly Schema[]
+  readonly oneOf?: readonly Schema[]
   readonly enum?: readonly unknown[]
 }
 
@@ -33,7 +34,7 @@ export function listSchemaKeys(schema: Schema | boolean | undefined, path = ''):
     ]),
     ...listSchemaKeys(schema.additionalProperties, below('*')),
     ...listSchemaKeys(schema.items, `${path}[]`),
-    ...(schema.anyOf ?? []).flatMap(each => listSchemaKeys(each, path)),
+    ...(schema.anyOf ?? schema.oneOf ?? []).flatMap(each => listSchemaKeys(each, path)),
     ...(schema.enum ?? []).map(word => `${path} takes ${JSON.stringify(word)}`),
   ]
 }
