@@ -7,7 +7,7 @@ import type { ConnectionFacts } from './net/connection-facts.ts'
  * timeout: no answer before the deadline. denied: this user is not allowed to ask. missing: no such file or program.
  * unresolved: the name has no address. refused: the peer refused. unreachable: a router or this host reports that there
  * is no route. closed: the peer closed the connection too early. malformed: the answer is invalid. untrusted: the TLS
- * certificate cannot be trusted.
+ * certificate cannot be trusted. over-limit: the answer exceeds a limit of our reader, so it may be valid.
  */
 export type FailureKind = (typeof failureKinds)[number]
 
@@ -21,6 +21,7 @@ export const failureKinds = [
   'closed',
   'malformed',
   'untrusted',
+  'over-limit',
 ] as const
 
 export interface Failure {
@@ -60,7 +61,12 @@ export function failure(kind: FailureKind, text: string, hint?: Hint, connection
   }
 }
 
-/** True if the peer is at fault. The other failures mean that this host could not ask: UNKNOWN. */
+/** @param what the subject with its verb: `the headers exceed` */
+export function overLimit(what: string, limit: string, connection?: ConnectionFacts): Failure {
+  return failure('over-limit', `${what} the check's limit of ${limit}`, undefined, connection)
+}
+
+/** True if the peer is at fault. The other failures mean that this host could not ask, or not read the answer: UNKNOWN. */
 export function isPeersFault(kind: FailureKind): boolean {
-  return !['denied', 'missing', 'unresolved'].includes(kind)
+  return !['denied', 'missing', 'unresolved', 'over-limit'].includes(kind)
 }

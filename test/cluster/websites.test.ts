@@ -228,6 +228,20 @@ test.each([
   expect(statesOf(await own.look())).toBe(states)
 })
 
+test('a website with more headers than the check reads is not checked, and hides no other one', async () => {
+  const own = await start()
+  await own.look()
+  own.headers = { padding: 'x'.repeat(70_000) }
+  const look: Snapshot = await own.look()
+  expect(statesOf(look)).toBe('OK,OK')
+  expect(ask(look).line).toContain('2 websites are not checked')
+  expect(look.websites?.unreached).toMatchObject([{ reason: expect.stringContaining('limit of 64 KiB') }])
+  own.headers = {}
+  await own.look()
+  Object.assign(own, { headers: { padding: 'x'.repeat(70_000) }, statuses: { [`${shop}/`]: 0 } })
+  expect(statesOf(await own.look())).toBe('CRITICAL,OK')
+})
+
 test('a website that has failed is one problem with its dead pool', async () => {
   const own = await start()
   own.statuses = { [`${shop}/`]: 503 }

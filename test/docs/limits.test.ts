@@ -2,6 +2,8 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { runInNewContext } from 'node:vm'
 import { expect, test } from 'vitest'
+import { httpOptions } from '../../lib/checks/vip-service/http/options.ts'
+import { tcpOptions } from '../../lib/checks/vip-service/tcp/options.ts'
 import { formatCount, formatSize, limits, outputLimits } from '../../lib/core/limits.ts'
 import { storedFiles } from '../../lib/probe/files/stored-files.ts'
 
@@ -105,7 +107,14 @@ test.each<[row: string, ...values: (string | number)[]]>([
     'checks/vip-service/tls/gather pemLimit',
     'checks/vip-service/http/gather/secrets secretLimit',
   ],
-  ['headers of web pages', 'probe/http/answer usualLimits'],
+  [
+    'headers of web pages',
+    'probe/http/answer usualLimits',
+    'probe/http/http2 maxHttp2Headers',
+    'checks/vip-service/http/gather/gather maxUrl',
+  ],
+  ['web pages', httpOptions['max-body'].fallback],
+  ['answers with `--tcp`', tcpOptions.maxbytes.fallback],
   ['pages of health checks', 'probe/host/health/http maxAnswer'],
   ['first exchanges', 'probe/net/exchange/line mostBytes', 'probe/net/exchange/line mostConditionBytes'],
   ['the journal', limits.journalLines, limits.journalLines * limits.journalCalls],

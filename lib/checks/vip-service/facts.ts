@@ -99,6 +99,8 @@ export interface HttpAttempt extends Conversation, Partial<Timed> {
   /** The status line contained a text of -e before its secrets were hidden. */
   readonly isExpected?: boolean
   readonly decodeProblem?: string
+  /** The page may be valid, but the check has no decoder for its Content-Encoding. */
+  readonly lacksDecoder?: boolean
   /** The answers break these rules of HTTP, but clients accept them. */
   readonly flaws?: readonly Flaw[]
   readonly searched?: Searched

@@ -1,5 +1,5 @@
 const headerBytes = 9
-const types = { data: 0, headers: 1, settings: 4 } as const
+const types = { data: 0, headers: 1, reset: 3, settings: 4 } as const
 const endStream = 0x01
 
 /**
@@ -11,6 +11,8 @@ export class FrameWatcher {
   isHttp2: boolean | undefined
   /** The server has marked the end of its answer. */
   hasEnded = false
+  /** The server has reset the stream. */
+  hasReset = false
   /** The bytes of all frames that have no data. */
   overhead = 0
   readonly #header = Buffer.alloc(headerBytes)
@@ -36,6 +38,7 @@ export class FrameWatcher {
     this.#left = this.#header.readUIntBE(0, 3)
     const [type, flags] = [this.#header.readUInt8(3), this.#header.readUInt8(4)]
     this.isHttp2 ??= type === types.settings && this.#header.readUInt32BE(5) === 0
+    this.hasReset ||= type === types.reset
     this.#isLast = (type === types.data || type === types.headers) && (flags & endStream) !== 0
     if (type !== types.data || this.#left === 0) this.overhead += headerBytes + this.#left
   }

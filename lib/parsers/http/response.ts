@@ -16,6 +16,8 @@ export interface Listener {
   onEnd(): void
   /** @param isOtherProtocol the answer does not begin with `HTTP/` */
   onProblem(text: string, isOtherProtocol?: boolean): void
+  /** The answer may be valid, but it exceeds this limit. */
+  onLimit(limit: keyof HeadLimits): void
 }
 
 type Stage = 'status' | 'headers' | 'body' | 'chunk size' | 'chunk' | 'chunk end' | 'trailers' | 'stopped'
@@ -80,7 +82,7 @@ export class ResponseParser {
     this.#bytesSinceBody += end - start + Number(isWhole)
     // Each line also has a line break, and there is a status line.
     if (this.#bytesSinceBody > this.#limits.bytes + 10 * this.#limits.lines) {
-      this.#refuseSize()
+      this.#exceed('bytes')
       return end
     }
     const isBeginning = this.#stage === 'status' && this.#line.length < 20
@@ -125,8 +127,8 @@ export class ResponseParser {
   #takeHeader(line: string): void {
     const { lines, bytes } = this.#limits
     this.#headerBytes += line.length
-    if (++this.#headerLines > lines) this.#refuse(`the answer has more than ${lines} headers`)
-    else if (this.#headerBytes > bytes + 2 * this.#headerLines) this.#refuseSize()
+    if (++this.#headerLines > lines) this.#exceed('lines')
+    else if (this.#headerBytes > bytes + 2 * this.#headerLines) this.#exceed('bytes')
     else if (line.includes('\0')) this.#refuse('a header contains a NUL byte')
     else addHeaderLine(line, this.#stage === 'headers' ? this.#head.headers : [], this.#flaws)
   }
@@ -155,8 +157,9 @@ export class ResponseParser {
     this.#listener.onEnd()
   }
 
-  #refuseSize(): void {
-    this.#refuse(`the headers are longer than ${this.#limits.bytes} bytes`)
+  #exceed(limit: keyof HeadLimits): void {
+    this.#stage = 'stopped'
+    this.#listener.onLimit(limit)
   }
 
   #refuse(text: string, isOtherProtocol?: boolean): void {

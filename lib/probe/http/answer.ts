@@ -1,9 +1,10 @@
 import type { Hint } from '../../core/action.ts'
+import { formatSize } from '../../core/limits.ts'
 import type { Flaw } from '../../parsers/http/flaws.ts'
 import type { Head, Header } from '../../parsers/http/head.ts'
 import type { HeadLimits } from '../../parsers/http/response.ts'
 import { countGarbage } from '../force-gc.ts'
-import type { Failure, FailureKind } from '../outcome.ts'
+import { type Failure, type FailureKind, overLimit } from '../outcome.ts'
 import { BoundedBytes, noBytes } from './bounded-bytes.ts'
 import type { HttpRequest } from './request.ts'
 import { Finder } from './stream-search.ts'
@@ -86,6 +87,11 @@ export class HttpAnswer {
 
   refuse(text: string, hint?: Hint, kind: FailureKind = 'malformed'): void {
     this.problem ??= { kind, text, hint }
+  }
+
+  /** Stops reading, because the headers exceed this limit. */
+  exceed(limit: keyof HeadLimits, max: number = this.headLimits[limit]): void {
+    this.problem ??= overLimit('the headers exceed', limit === 'lines' ? `${max} lines` : formatSize(max))
   }
 }
 

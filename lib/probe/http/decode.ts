@@ -10,6 +10,8 @@ interface Decoded {
   /** True if this is only the beginning of the body. */
   readonly bodyCut: boolean
   readonly decodeProblem?: string
+  /** The body may be valid, but the check has no decoder for it. */
+  readonly lacksDecoder?: boolean
 }
 
 /**
@@ -28,8 +30,9 @@ let queue = Promise.resolve()
 function decodeNow(body: Buffer, encoding: string, limit: number, cut: boolean): Promise<Decoded> {
   const name = encoding.trim().toLowerCase()
   return new Promise(resolve => {
-    const giveUp = (decodeProblem: string) => resolve({ body, bodyCut: cut, decodeProblem })
     const stream = createDecoder(name, body, cut)
+    const giveUp = (decodeProblem: string) =>
+      resolve({ body, bodyCut: cut, decodeProblem, lacksDecoder: stream === undefined })
     if (stream === undefined) return giveUp(`content-encoding ${quote(name)} is not supported`)
     const kept = new BoundedBytes(limit)
     const settle = (bodyCut: boolean) => resolve({ body: kept.bytes, bodyCut })

@@ -33,6 +33,7 @@ export interface HttpReply extends Timed {
   readonly found?: readonly string[]
   /** Why the body could not be decoded. */
   readonly decodeProblem?: string
+  readonly lacksDecoder?: boolean
   /** The answer breaks these rules of HTTP, but clients accept it. */
   readonly flaws?: readonly Flaw[]
 }

@@ -17,6 +17,7 @@ export function speakHttp1(asked: HttpRequest, answer: HttpAnswer, socket: Socke
     onEnd: () => {
       answer.isComplete = true
     },
+    onLimit: limit => answer.exceed(limit),
     onProblem: (text, isOtherProtocol) => {
       if (!isOtherProtocol) answer.refuse(text)
       // A server that expects TLS may refuse a plain request like that.

@@ -8,6 +8,9 @@ import { codeOf } from '../system-error.ts'
 import type { HttpAnswer, Speaker } from './answer.ts'
 import type { HttpRequest } from './request.ts'
 
+/** Node.js accepts 128 including the status, and undici has no option for that. */
+const maxHttp2Headers = 127
+
 /**
  * The client of undici on our own connection, which has the address, the PROXY header and the TLS of the check.
  * @param update is called after each change of the answer
@@ -35,8 +38,7 @@ export function speakHttp2(
       answer.isHttp2 = frames.isHttp2 === true
       const { lines, bytes } = answer.headLimits
       if (frames.isHttp2 === false) answer.refuse('the answer is not HTTP/2')
-      else if (frames.overhead > bytes + 10 * lines)
-        answer.refuse(`the headers are longer than ${bytes} bytes`)
+      else if (frames.overhead > bytes + 10 * lines) answer.exceed('bytes')
       else channel.push(part)
     },
     // The client reads later than the socket.
@@ -93,7 +95,7 @@ function makeHandler(
         if (frames.hasEnded) answer.isComplete = true
         else answer.refuse(`the server cancelled the request ${answer.progress}`, undefined, 'closed')
       }),
-    onResponseError: (_, error) => change(() => explainError(answer, error)),
+    onResponseError: (_, error) => change(() => explainError(answer, frames, error)),
   }
 }
 
@@ -104,15 +106,17 @@ function takeHead(answer: HttpAnswer, status: number, byName: NodeJS.Dict<string
   )
   const { lines, bytes } = answer.headLimits
   const size = headers.reduce((sum, [name, value]) => sum + name.length + value.length, 0)
-  if (headers.length > lines) answer.refuse(`the answer has more than ${lines} headers`)
-  else if (size > bytes) answer.refuse(`the headers are longer than ${bytes} bytes`)
+  if (headers.length > lines) answer.exceed('lines')
+  else if (size > bytes) answer.exceed('bytes')
   else answer.takeHead({ status, statusLine: `HTTP/2 ${status}`, headers })
 }
 
-function explainError(answer: HttpAnswer, error: Error): void {
+function explainError(answer: HttpAnswer, frames: FrameWatcher, error: Error): void {
   const code = codeOf(error)
   const reason = /NGHTTP2_(\w+)|GOAWAY/.exec(error.message)
-  if (code === 'UND_ERR_RES_CONTENT_LENGTH_MISMATCH')
+  // Node.js itself resets the stream with this code if it gets too many headers.
+  if (reason?.[1] === 'ENHANCE_YOUR_CALM' && !frames.hasReset) answer.exceed('lines', maxHttp2Headers)
+  else if (code === 'UND_ERR_RES_CONTENT_LENGTH_MISMATCH')
     answer.refuse('the size of the body differs from Content-Length')
   else if (code === 'ERR_HTTP2_ERROR') answer.refuse(`the answer is not valid HTTP/2 (${error.message})`)
   else

@@ -104,8 +104,8 @@ export const httpDifferences: readonly Difference[] = [
     ],
   },
   {
-    why: 'Headers of more than 64 KB are CRITICAL: our check does not read them.',
-    cases: [['web: -I 127.0.0.1 -p {port} -u /broken/many-headers', both(0), 2]],
+    why: 'Headers above [the limits of our check](limits.md#sizes-of-inputs) are UNKNOWN: it does not read them.',
+    cases: [['web: -I 127.0.0.1 -p {port} -u /broken/many-headers', both(0), 3]],
   },
   {
     why: 'Our check supports TLS 1.3. check_http does not, and treats 1.3+ as any version.',

@@ -18,5 +18,5 @@ test('the end of the connection ends the headers, but not a body that they promi
 })
 
 test('folded lines count towards the limits', () => {
-  expect(readAnswer(`HTTP/1.1 200 OK\nA: b\n${' c\n'.repeat(500)}\n`).problem).toMatch(/more than 400/)
+  expect(readAnswer(`HTTP/1.1 200 OK\nA: b\n${' c\n'.repeat(500)}\n`).problem).toMatch(/^lines$/)
 })

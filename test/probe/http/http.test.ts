@@ -208,7 +208,7 @@ describe('no answer', () => {
   })
 
   test('headers that are too long', async () => {
-    expect(await ask('/huge-header/70000')).toMatchObject({ kind: 'malformed' })
+    expect(await ask('/huge-header/70000')).toMatchObject({ kind: 'over-limit' })
   })
 
   test.each([
@@ -233,7 +233,7 @@ describe('no answer', () => {
   ])('%s without end', async (_, start, repeated) => {
     await using server = await startTcp(socket => socket.resume().write(start + repeated.repeat(200_000)))
     expect(await ask('/', {}, server)).toMatchObject({
-      kind: 'malformed',
+      kind: 'over-limit',
       text: expect.stringContaining('headers'),
     })
   })

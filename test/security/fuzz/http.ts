@@ -12,6 +12,7 @@ export function readAnswer(text: string, size = text.length) {
     onHead: ({ status }) => Object.assign(seen, { status }).status > 0,
     onBody: piece => Object.assign(seen, { body: seen.body + piece.toString('latin1') }).body !== '',
     onEnd: () => Object.assign(seen, { isComplete: true }),
+    onLimit: problem => Object.assign(seen, { problem }),
     onProblem: problem => Object.assign(seen, { problem }),
   }
   const parser = new ResponseParser(listener, { lines: 400, bytes: 65_536 }, flaws)

@@ -12,16 +12,14 @@ import { chosenStates, type TcpGiven } from '../tcp/options.ts'
 import { endOf, judgeCertificate } from '../tls/judge/certificate.ts'
 import { type Addressee, type AttemptVerdict, measureTime } from './judge.ts'
 
-const ruleOfFailure: Readonly<Record<FailureKind, keyof typeof serverRules>> = {
+/** The failures that the server is at fault for. */
+const ruleOfFailure: Readonly<Partial<Record<FailureKind, keyof typeof serverRules>>> = {
   timeout: 'no-answer',
   refused: 'refused',
   unreachable: 'unreachable',
   closed: 'broken-off',
   malformed: 'malformed',
   untrusted: 'certificate-untrusted',
-  denied: 'cannot-ask',
-  missing: 'cannot-ask',
-  unresolved: 'cannot-ask',
 }
 
 /** No usable answer: CRITICAL if the server is at fault, UNKNOWN if this host could not ask. */
@@ -31,7 +29,7 @@ export function reportFailure(
   { kind, text, hint, code }: Failure,
   options: ServiceOptions & Partial<Pick<TcpGiven, 'refuse'>>,
 ): Finding {
-  const rule = code === undefined ? ruleOfFailure[kind] : 'cannot-ask'
+  const rule = (code === undefined ? ruleOfFailure[kind] : undefined) ?? 'cannot-ask'
   const chosen = rule === 'refused' && connection === undefined ? options.refuse : undefined
   return server.report(rule, say`${server.name}: ${text}`, {
     state: chosen && chosenStates[chosen],
@@ -49,6 +47,10 @@ function adviseTcp({ connection }: Conversation, options: HttpGiven | TcpGiven):
   return mayMeanTcp ? [fix(`If port ${port} does not speak HTTP, add --tcp`)] : undefined
 }
 
+const shortenAnswer = [
+  fix('Make this answer smaller, or check only the connection: use --tcp -H HOST -p PORT'),
+]
+
 /** The same for a connection that may have TLS or the PROXY protocol. Its certificate is judged too. */
 export function judgeFailure(
   server: Addressee,
@@ -59,7 +61,8 @@ export function judgeFailure(
   const { connection, firstConnection } = attempt
   const proxyAdvice = adviseProxy(attempt, options)
   const advice = adviseTls(attempt, options) ?? trouble.hint ?? adviseTcp(attempt, options)
-  const hint = proxyAdvice ? [...proxyAdvice, ...(advice ?? [])].slice(0, 2) : advice
+  const guesses = proxyAdvice ? [...proxyAdvice, ...(advice ?? [])].slice(0, 2) : advice
+  const hint = trouble.kind === 'over-limit' ? shortenAnswer : guesses
   const failed = reportFailure(server, attempt, { ...trouble, hint }, options)
   const reason = trouble.text
   const certificate = judgeCertificate(server, attempt, options)?.finding

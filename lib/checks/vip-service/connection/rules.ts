@@ -55,6 +55,6 @@ export const connectionRules = {
     state: 'UNKNOWN',
     basis: 'risk',
     values: declareValues<{ skipped?: number; port?: number }>(),
-    when: 'this host could not ask: the name has no address, or a route, a file or a permission is missing',
+    when: 'this host lacks an address for the name, a route, a file or a permission, or the answer exceeds a limit of the check',
   },
 } as const satisfies Rules

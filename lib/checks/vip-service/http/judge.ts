@@ -9,6 +9,7 @@ import { admitStatus, admitUrl } from '../../../parsers/foreign/admit.ts'
 import {
   type Addressee,
   type AttemptVerdict,
+  type Complaint,
   describeServer,
   formatSeconds,
   judgeAnswer,
@@ -41,15 +42,13 @@ export function judgeHttp(attempt: HttpAttempt, options: HttpGiven, about: About
     const well = { ...finding, metrics: [finding, ...timed].flatMap(({ metrics }) => metrics) }
     return { ...judgeAnswer(well, [finding, ...others], reasons), seconds }
   }
-  const size = describeWrongSize(attempt, options)
+  const size = judgeSize(server, attempt, options)
   const age = describeWrongAge(attempt, options)
   const judged = [
     ...judgeStatus(server, attempt, options),
     ...judgeRedirect(server, attempt, options),
     ...judgeContent(server, attempt, options),
-    ...(size === undefined
-      ? []
-      : [server.report('size', say`${server.name}: ${size}`, { values: { bytes: attempt.bodyBytes } })]),
+    ...(size === undefined ? [] : [size.finding]),
     ...(age === undefined ? [] : [server.report('document-age', say`${server.name}: ${age}`)]),
     time,
     ...(certificate === undefined ? [] : [certificate.finding]),
@@ -65,7 +64,7 @@ export function judgeHttp(attempt: HttpAttempt, options: HttpGiven, about: About
     content: [301, 302, 303, 307, 308].includes(attempt.status ?? 0)
       ? `redirect: ${describeStatus(attempt)}`
       : 'wrong page',
-    size,
+    size: size?.reason,
     'document-age': age,
     ...reasons,
   })
@@ -119,13 +118,13 @@ function judgeVersion({ name, report }: Addressee, attempt: HttpAttempt, options
 }
 
 function judgeRedirect({ name, report }: Addressee, attempt: HttpAttempt, options: HttpGiven): Finding[] {
-  const { status = 0, redirectProblem, headers } = attempt
+  const { status = 0, redirectProblem } = attempt
   const fail = (text: string, state?: 'WARNING') => [
     report('redirect', say`${name} ${text}`, { state, values: { status } }),
   ]
   if (redirectProblem !== undefined) return fail(redirectProblem)
   if (!isRedirect(status) || options.expect !== undefined) return []
-  const location = headers?.find(([header]) => header === 'location')?.[1]
+  const location = findHeader(attempt, 'location')
   if (location === undefined && followsRedirects(options))
     return fail(`answers ${describeStatus(attempt)} without a Location header`)
   if (options.onredirect !== 'warning' && options.onredirect !== 'critical') return []
@@ -133,6 +132,8 @@ function judgeRedirect({ name, report }: Addressee, attempt: HttpAttempt, option
   const level = options.onredirect === 'warning' ? 'WARNING' : undefined
   return fail(`redirects${to}, expected no redirect`, level)
 }
+
+const readMore = 'Read more of the page: --max-body BYTES'
 
 function judgeContent({ name, report }: Addressee, attempt: HttpAttempt, options: HttpGiven): Finding[] {
   const fail = (text: string) => report('content', say`${name}: ${text}`)
@@ -146,7 +147,6 @@ function judgeContent({ name, report }: Addressee, attempt: HttpAttempt, options
   const page = isPart
     ? `the first ${attempt.searchedBytes ?? options['max-body']} bytes of the page`
     : 'the page'
-  const readMore = 'Read more of the page: --max-body BYTES'
   const failMissing = (text: string) => (isPart ? doubt(text, readMore) : fail(text))
   const doubtAbsence = (text: string) => doubt(`only ${page} were searched for ${quote(text)}`, readMore)
   const { headers = [], strings = [], notStrings = [] } = attempt.searched ?? {}
@@ -155,8 +155,11 @@ function judgeContent({ name, report }: Addressee, attempt: HttpAttempt, options
     .filter(({ found }) => !found)
     .map(({ text }) => fail(`${quote(text)} is missing from the headers`))
   const isSearched = strings.length > 0 || notStrings.length > 0 || patterns.length > 0
-  if (isSearched && attempt.decodeProblem !== undefined)
-    findings.push(fail(`the page cannot be searched: ${attempt.decodeProblem}`))
+  if (isSearched && attempt.decodeProblem !== undefined) {
+    const text = `the page cannot be searched: ${attempt.decodeProblem}`
+    if (attempt.lacksDecoder) return [...findings, doubt(text, "Use -k 'Accept-Encoding: gzip'")]
+    findings.push(fail(text))
+  }
   for (const { text, found } of strings)
     if (!found) findings.push(failMissing(`${quote(text)} is missing from ${page}`))
   for (const { text, found } of notStrings) {
@@ -176,14 +179,37 @@ function judgeContent({ name, report }: Addressee, attempt: HttpAttempt, options
   return findings
 }
 
-function describeWrongSize({ bodyBytes }: HttpAttempt, { pagesize }: HttpGiven): string | undefined {
-  if (pagesize === undefined || bodyBytes === undefined || !alerts(pagesize, bodyBytes)) return undefined
-  return `the page has ${count(bodyBytes, 'byte')}, expected ${describeRange(pagesize, 'bytes')}`
+function findHeader({ headers }: HttpAttempt, name: string): string | undefined {
+  return headers?.find(header => header[0] === name)?.[1]
+}
+
+/** Judges -m. Of a page that exceeds --max-body, only Content-Length shows the size. */
+function judgeSize(
+  { name, report }: Addressee,
+  attempt: HttpAttempt,
+  options: HttpGiven,
+): Complaint | undefined {
+  const { pagesize } = options
+  const { bodyBytes, bodyCut, searchedBytes = options['max-body'] } = attempt
+  if (pagesize === undefined || bodyBytes === undefined) return undefined
+  const isCut: boolean = bodyCut === true && bodyBytes > searchedBytes
+  const announced: number = isCut ? Number(findHeader(attempt, 'content-length')) : 0
+  const bytes: number = announced || bodyBytes
+  const isMinimum: boolean = Number.isNaN(announced)
+  const isWrong: boolean = alerts(pagesize, bytes)
+  const isUnknown: boolean = isMinimum && bytes <= pagesize.end && (isWrong || Number.isFinite(pagesize.end))
+  if (!isWrong && !isUnknown) return undefined
+  const reason = `the page has ${isMinimum ? 'at least ' : ''}${count(bytes, 'byte')}, expected ${describeRange(pagesize, 'bytes')}`
+  const finding: Finding = report('size', say`${name}: ${reason}`, {
+    values: { bytes },
+    ...(isUnknown && { case: 'if the page was not read to its end', actions: [fix(readMore)] }),
+  })
+  return { finding, reason }
 }
 
 function describeWrongAge(attempt: HttpAttempt, { 'max-age': limit }: HttpGiven): string | undefined {
   if (limit === undefined) return undefined
-  const dateOf = (header: string) => Date.parse(attempt.headers?.find(([name]) => name === header)?.[1] ?? '')
+  const dateOf = (header: string) => Date.parse(findHeader(attempt, header) ?? '')
   const [modified, now] = [dateOf('last-modified'), dateOf('date')]
   const age = (now - modified) / 1000
   if (Number.isNaN(age)) {

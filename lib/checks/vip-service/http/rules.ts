@@ -33,6 +33,7 @@ export const httpRules = {
     ...wrongAnswer,
     state: 'WARNING',
     basis: 'observed',
+    cases: { 'if the page was not read to its end': 'UNKNOWN' },
     traits: ['wrong content', 'answered'],
     when: 'the page is smaller or larger than -m allows',
   },

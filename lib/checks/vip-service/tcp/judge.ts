@@ -1,4 +1,4 @@
-import { look } from '../../../core/action.ts'
+import { fix, look } from '../../../core/action.ts'
 import type { About, Finding } from '../../../core/finding.ts'
 import { say } from '../../../core/phrase.ts'
 import { quote } from '../../../core/text.ts'
@@ -15,7 +15,7 @@ import { adviseTls, judgeFailure } from '../connection/judge-failure.ts'
 import { describeStanding, judgeStanding } from '../exchange/judge.ts'
 import type { TcpAttempt } from '../facts.ts'
 import { judgeCertificate } from '../tls/judge/certificate.ts'
-import { chosenStates, type TcpGiven } from './options.ts'
+import { chosenStates, type TcpGiven, tcpOptions } from './options.ts'
 
 /** Judges one conversation. @param about has `host` if the server is not a VIP */
 export function judgeTcp(attempt: TcpAttempt, expected: TcpGiven, about: About): AttemptVerdict {
@@ -37,6 +37,7 @@ export function judgeTcp(attempt: TcpAttempt, expected: TcpGiven, about: About):
   const reasons = {
     mismatch: 'unexpected answer',
     'certificate-expires': expiry,
+    ...(attempt.ended === 'limit' && { 'cannot-ask': 'the answer is too long' }),
     slow: 'too slow',
     [exchange?.finding.rule ?? '']: exchange?.reason,
   }
@@ -56,6 +57,15 @@ function judgeWords(
   const { received = '', bytes, found = [] } = attempt
   if (found.length === 0 || (all ? found.every(Boolean) : found.some(Boolean))) return undefined
   const missing = expect.filter((_, at) => found[at] !== true).map(each => quote(each, 40))
+  // Unless -m chooses a limit, it is only that of our reader.
+  if (attempt.ended === 'limit' && expected.maxbytes === tcpOptions.maxbytes.fallback)
+    return report(
+      'cannot-ask',
+      say`${name}: the first ${expected.maxbytes} bytes of the answer lack ${missing.join(', ')}`,
+      {
+        actions: [fix('Read more of the answer: -m BYTES')],
+      },
+    )
   const answer = jail ? `${bytes} bytes` : quote(admit(received))
   const text = say`${name} answers ${answer}, expected ${missing.join(all ? ' and ' : ' or ')}`
   const isCut: boolean = !jail && admit(received) !== received.trim()

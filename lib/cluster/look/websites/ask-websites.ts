@@ -97,6 +97,8 @@ async function sendDue(
     const sent = await sendVisit(each, asking)
     if (sent.ok) answers.set(identifyVisit(each.visit), joinAnswers(each, sent.value))
     else unreached.set(`${service} ${standby}`, { service, standby, reason: sent.text })
+    // The website has answered, so an earlier failure no longer holds.
+    if (!sent.ok && sent.kind === 'over-limit') answers.delete(identifyVisit(each.visit))
     return sent.ok && !isBad(addAnswer(each, answers))
   }
   await runInTurns([...byPort.values()], async own => {

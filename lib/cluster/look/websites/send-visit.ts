@@ -81,6 +81,7 @@ async function sendOnce(
   if (reply.ok && isLoop(planned, reply.value))
     return success({ ...common, status: reply.value.status, failure: 'it redirects to itself' })
   if (reply.ok) return success({ ...common, status: reply.value.status })
+  if (reply.kind === 'over-limit') return { ...reply, text: `${visit.name}: ${reply.text}` }
   if (connection === undefined) return reply.kind === 'timeout' ? failure('timeout', 'no connection') : reply
   if (reply.kind === 'timeout' && seconds < patience) return noTime
   return success({ ...common, failure: shorten(clean(reply.text), 200) })

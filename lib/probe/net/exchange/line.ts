@@ -5,7 +5,7 @@ import type { Condition } from '../../../parsers/exchange/condition.ts'
 import type { Reader, Standing } from '../../../parsers/exchange/standing.ts'
 import { admitMessage } from '../../../parsers/foreign/admit.ts'
 import type { Deadline } from '../../deadline.ts'
-import { type Failure, failure } from '../../outcome.ts'
+import { type Failure, failure, overLimit } from '../../outcome.ts'
 import { pause, waitAtMost } from '../../pause.ts'
 import type { Connection, ConnectionFacts } from '../connection-facts.ts'
 import { closeCleanly, hangUp } from '../hang-up.ts'
@@ -141,11 +141,16 @@ export class Line {
     this.#socket.on('error', error => this.onFailure(explainSocketError(error, this.#deadline, this.facts)))
   }
 
-  readonly #receive = (part: Buffer): void => {
-    this.#bytes += part.length
+  readonly #receive = (read: Buffer): void => {
+    const limit: number = this.served === undefined ? mostBytes : mostConditionBytes
+    const part: Buffer = read.subarray(0, Math.max(0, limit - this.#bytes))
+    this.#bytes += read.length
+    if (this.#bytes > limit) {
+      this.#socket.pause()
+      // The bytes within the limit come first: they may show another protocol.
+      setImmediate(() => this.onFailure(overLimit('the answer exceeds', formatSize(limit), this.facts)))
+    }
     try {
-      const limit: number = this.served === undefined ? mostBytes : mostConditionBytes
-      if (this.#bytes > limit) throw new OwnReason(`longer than the limit of ${formatSize(limit)}`)
       this.heard = Buffer.concat([this.heard, part])
       this.#onData?.(part)
     } catch (error) {

@@ -1,11 +1,12 @@
 import { formatEndpoint } from '../../../../core/endpoint.ts'
+import { formatSize } from '../../../../core/limits.ts'
 import { listSome, shorten } from '../../../../core/text.ts'
 import { admitUrl } from '../../../../parsers/foreign/admit.ts'
 import { type Deadline, remaining } from '../../../../probe/deadline.ts'
 import type { HttpReply } from '../../../../probe/http/http.ts'
 import type { ConnectionFacts } from '../../../../probe/net/connection-facts.ts'
 import type { Target } from '../../../../probe/net/target.ts'
-import type { Failure } from '../../../../probe/outcome.ts'
+import { type Failure, overLimit } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { HttpAttempt, Redirect, Searched, ServiceFacts, SoughtPattern } from '../../facts.ts'
 import { type Ask, askService, mostAtOnce } from '../../gather.ts'
@@ -31,7 +32,9 @@ const keptPages = 3
 const manyConnections = 50
 /** Characters of the headers that become facts. */
 const keptHead = 16_000
-const judgedHeaders = ['date', 'last-modified', 'location']
+const judgedHeaders = ['date', 'last-modified', 'location', 'content-length']
+/** Bytes of the URL of a redirect. All URLs of a chain stay in memory. */
+const maxUrl = 8_192
 
 /** Sends the request through the VIP, once or many times, and to each real server. */
 export async function gatherHttp(
@@ -95,6 +98,7 @@ async function followRedirects(
       bodyBytes,
       bodyCut,
       decodeProblem,
+      lacksDecoder: reply.lacksDecoder,
       flaws: flaws ? [...new Set([...(earlierFlaws ?? []), ...flaws])] : earlierFlaws,
       excerpt: body.toString('utf8', 0, 1_000),
       failedParts: status >= 500 ? findFailedParts(body) : undefined,
@@ -108,6 +112,12 @@ async function followRedirects(
     }
     const location = findRedirect(reply, options)
     if (location === undefined) return attempt
+    if (location.length > maxUrl)
+      return {
+        ...soFar,
+        connection,
+        trouble: overLimit('the URL of the redirect exceeds', formatSize(maxUrl)),
+      }
     const next = nextStep(options, step, location, reply.status)
     if (typeof next === 'string') return { ...attempt, redirectProblem: next }
     const url = shorten(admitUrl(formatUrl(next)), 500)
@@ -139,12 +149,14 @@ function explainFailure(failure: Failure, hops: readonly Redirect[]): Failure {
 function keepHeaders({ headers }: HttpReply, characters: number): HttpReply['headers'] {
   let room = characters
   return headers
-    .slice(0, 100)
     .map(header => (header[1].length > 1_000 ? ([header[0], header[1].slice(0, 1_000)] as const) : header))
-    .filter((header, _, all) => {
+    .filter((header, at, all) => {
       const [name, value] = header
       room -= name.length + value.length
-      return room > 0 || (judgedHeaders.includes(name) && all.find(each => each[0] === name) === header)
+      return (
+        (room > 0 && at < 100) ||
+        (judgedHeaders.includes(name) && all.find(each => each[0] === name) === header)
+      )
     })
 }
 

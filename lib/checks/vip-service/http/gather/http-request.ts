@@ -40,9 +40,6 @@ export function firstStep(options: HttpGiven, target: Target, query?: string): H
   }
 }
 
-/** Web servers refuse longer ones. */
-const longestUrl = 8192
-
 /** The request that a redirect asks for, or why it cannot be sent. */
 export function nextStep(
   options: HttpGiven,
@@ -50,7 +47,6 @@ export function nextStep(
   location: string,
   status: number,
 ): HttpHop | string {
-  if (location.length > longestUrl) return `redirects to a URL with more than ${longestUrl} characters`
   if (!URL.canParse(location, formatUrl(from))) return 'redirects to an invalid URL'
   const url = new URL(location, formatUrl(from))
   if (url.protocol !== 'http:' && url.protocol !== 'https:')
