@@ -113,6 +113,7 @@ export type CheckDifference =
   | 'ping'
   | 'source address'
   | 'TLS'
+  | 'SNI'
   | 'Host name'
   | 'HTTP version'
   | 'path'
@@ -140,6 +141,8 @@ export interface ExpectedFacts {
   readonly timeouts?: GlobalModel['timeouts']
   readonly syncDaemon?: SyncDaemon
   readonly virtualServers: readonly VirtualServer[]
+  /** SSL_GET sends the client certificate of the SSL block. */
+  readonly hasClientCertificate?: true
   /** Only errors that may hide a virtual server or a real server. */
   readonly errors: readonly Diagnostic[]
 }

@@ -1,15 +1,21 @@
 import { createHash } from 'node:crypto'
 import { BoundedBytes } from './bounded-bytes.ts'
 
-const headLimit = 65_536
+/** The buffer of keepalived, which must hold the status line and all headers. */
+export const maxHeadBytes = 4_095
 
 /** Reads an HTTP answer as keepalived does, without keeping its body. */
 export class PageDigest {
   /** The status line and the headers, as soon as they are complete. */
   head: string | undefined
-  readonly #start = new BoundedBytes(headLimit)
+  readonly #start = new BoundedBytes(maxHeadBytes)
   readonly #hash = createHash('md5')
   #left = Number.POSITIVE_INFINITY
+
+  /** The first bytes of the answer, also if its headers never end. */
+  get start(): string {
+    return this.#start.bytes.toString('latin1')
+  }
 
   add(part: Buffer): void {
     const body = (this.head === undefined ? this.#readHead(part) : part)?.subarray(0, this.#left)
@@ -27,11 +33,11 @@ export class PageDigest {
   #readHead(part: Buffer): Buffer | undefined {
     const before = this.#start.total
     this.#start.add(part)
-    const from = Math.max(0, before - 2)
-    const end = /\n\r?\n/.exec(this.#start.bytes.toString('latin1', from))
-    if (end === null) return undefined
-    this.head = this.#start.bytes.toString('latin1', 0, from + end.index + end[0].length)
-    this.#left = Number(/^content-length:\s*(\d+)/im.exec(this.head)?.[1] ?? this.#left)
+    const end = this.#start.bytes.indexOf('\r\n\r\n')
+    if (end < 0) return undefined
+    this.head = this.start.slice(0, end + 4)
+    // keepalived knows only this spelling, and finds it anywhere: extract_content_length() of html.c.
+    this.#left = Number(/Content-Length:\s*(\d+)[\r\n]/.exec(this.head)?.[1] ?? this.#left)
     return part.subarray(this.head.length - before)
   }
 }

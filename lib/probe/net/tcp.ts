@@ -5,6 +5,7 @@ import { BoundedBytes } from '../http/bounded-bytes.ts'
 import { Finder } from '../http/stream-search.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import { pause } from '../pause.ts'
+import { codeOf } from '../system-error.ts'
 import { limitWaiting, type Timer } from '../timer.ts'
 import { connect } from './connection.ts'
 import type { Connection, ConnectionFacts, Timed } from './connection-facts.ts'
@@ -50,6 +51,8 @@ export interface TcpReply extends Timed {
   readonly found: readonly boolean[]
   /** Why reading ended. `silent`: the server paused for two seconds after it had begun to answer. */
   readonly ended: 'not read' | 'found' | 'closed' | 'limit' | 'silent'
+  /** With `toEnd`: the server has reset the connection after it had begun to answer. */
+  readonly isReset?: true
   /** The first 16,000 bytes, with `toEnd`. */
   readonly content?: Buffer
   /** The answers before and after each of `turns`. */
@@ -79,8 +82,7 @@ export async function converse(request: TcpRequest, deadline: Deadline): Promise
     if (!heard.ok) return heard
     const waitedMs = Math.max(0, deadline.elapsed() - began)
     const totalMs = facts.connectMs + (facts.tlsMs ?? 0) + waitedMs
-    const { received, bytes, found, ended, content, answers } = heard.value
-    return success({ connection: facts, received, bytes, found, ended, content, answers, totalMs })
+    return success({ connection: facts, ...heard.value, totalMs })
   } finally {
     if (request.send?.length || request.quit || request.turns) closeCleanly(socket, request.quit)
     else hangUp(socket, request.target, greeting.bytes)
@@ -102,7 +104,7 @@ function isReading({ expect = [], toEnd = false, turns }: TcpRequest): boolean {
   return expect.length > 0 || toEnd || turns !== undefined
 }
 
-type Heard = Pick<TcpReply, 'received' | 'bytes' | 'found' | 'ended' | 'content' | 'answers'>
+type Heard = Pick<TcpReply, 'received' | 'bytes' | 'found' | 'ended' | 'isReset' | 'content' | 'answers'>
 
 async function talk(
   connection: Connection,
@@ -137,7 +139,7 @@ async function listen(
   const { found } = finder
   const kept = new BoundedBytes(4 * keptCharacters)
   let pausing: Timer | undefined
-  const heard = (ended: Heard['ended']) => {
+  const heard = (ended: Heard['ended'], error?: Error | null) => {
     socket.pause()
     return success({
       received: kept.bytes.toString('utf8').slice(0, keptCharacters),
@@ -145,13 +147,18 @@ async function listen(
       found,
       ended,
       ...(toEnd ? { content: kept.bytes } : {}),
+      ...(toEnd && codeOf(error) === 'ECONNRESET' && { isReset: true as const }),
     })
   }
   const expire = () => (kept.total > 0 ? heard('silent') : noAnswer(deadline, facts))
   const outcome = await raceDeadline<Outcome<Heard>>(deadline, expire, settle => {
-    const fail = (problem: Failure) => settle(kept.total > 0 ? heard('closed') : problem)
-    const close = () =>
-      fail(failure('closed', 'the server closed the connection without sending anything', undefined, facts))
+    const fail = (problem: Failure, error?: Error | null) =>
+      settle(kept.total > 0 ? heard('closed', error) : problem)
+    const close = (error?: Error | null) =>
+      fail(
+        failure('closed', 'the server closed the connection without sending anything', undefined, facts),
+        error,
+      )
     socket.on('data', (read: Buffer) => {
       greeting.add(read)
       const part = read.subarray(0, maxBytes - kept.total)
@@ -167,9 +174,10 @@ async function listen(
       pausing?.stop()
       pausing = limitWaiting(pauseMs, () => settle(heard('silent')))
     })
-    socket.once('end', close)
-    socket.once('error', error => fail(explainSocketError(error, deadline, facts)))
-    socket.once('close', close)
+    // Node reports a reset that arrives together with data as a normal end. An empty write sends nothing, but gets the error.
+    socket.once('end', () => (toEnd && socket.writable && !facts.tls ? socket.write('', close) : close()))
+    socket.once('error', error => fail(explainSocketError(error, deadline, facts), error))
+    socket.once('close', () => close())
   })
   pausing?.stop()
   return outcome

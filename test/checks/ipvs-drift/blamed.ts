@@ -15,6 +15,7 @@ const get = (url: readonly string[], lines: readonly string[] = [], type = 'HTTP
 const health = ['path /health', 'status_code 200']
 const sends = ({ send }: TcpRequest, text: string) => String(send).includes(text)
 const connection = { address: '192.0.2.11', port: 80, connectMs: 1 }
+const tlsAlert = failure('refused', 'TLS handshake failed', undefined, connection)
 
 /** keepalived has removed the first real server, which has this health check and this answer. */
 function removed(
@@ -32,6 +33,18 @@ function removed(
     '60',
   )
   return { ...host, state: 'WARNING', rules: ['real-server-missing'], names }
+}
+
+/** keepalived uses both real servers, but the first one rejects our SSL_GET. */
+function kept(globals: string, answer: NonNullable<Host['answers']>[string]): Scenario {
+  const servers = ['192.0.2.11 80', '192.0.2.12 80'].map(place => real(place, ...get(health, [], 'SSL_GET')))
+  const config =
+    globals +
+    ['192.0.2.10 80', '192.0.2.10 81'].map((place, at) => virtual(place, servers[at] ?? '')).join('')
+  const stdout = kernel(`-t ${vip} -s rr`, first) + kernel('-t 192.0.2.10:81 -s rr', second)
+  const [commands, answers] = [{ 'ipvsadm -Sn': { stdout } }, { [first]: answer, [second]: page(200) }]
+  const host = onHost({ config, files: { '/proc/net/ip_vs': titles }, commands, answers }, '--ipvsadm')
+  return { ...host, state: 'OK' }
 }
 
 /** A health check fails, but a request like that of a client succeeds. */
@@ -76,6 +89,35 @@ export const blamed: Scenarios = {
       target.tls ? failure('refused', 'TLS handshake failed', undefined, connection) : page(200),
     'uses TLS on a port without TLS',
   ),
+  'the server rejects TLS without SNI': {
+    ...removed(
+      get(health, ['virtualhost www.example.com'], 'SSL_GET'),
+      ({ target }) => (target.tls?.serverName === 'www.example.com' ? page(200) : tlsAlert),
+      'sends no server name in TLS (SNI)',
+    ),
+    hints: ['enable_sni and virtualhost www.example.com'],
+  },
+  'without SNI, the default website answers': {
+    ...removed(
+      get(health, ['virtualhost www.example.com'], 'SSL_GET'),
+      ({ target }) => page(target.tls?.serverName === 'www.example.com' ? 200 : 421),
+      'answers 421',
+    ),
+    hints: ['enable_sni'],
+  },
+  'the server also rejects TLS with SNI': {
+    ...removed(get(health, ['virtualhost www.example.com'], 'SSL_GET'), tlsAlert, 'TLS handshake failed'),
+    hints: ['journalctl'],
+  },
+  'the server rejects TLS, and the health check has no name to try': {
+    ...removed(get(health, [], 'SSL_GET'), tlsAlert, 'TLS handshake failed'),
+    hints: ['If it only works with -servername NAME', 'openssl s_client -connect 192.0.2.11:80'],
+  },
+  'only keepalived has the client certificate that the server needs': kept(
+    'SSL {\ncertificate /etc/client.pem\n}\n',
+    page(400),
+  ),
+  'only the TLS library of keepalived accepts the server': kept('', tlsAlert),
   'the health check expects another good status': removed(get(health), page(204), 'not accept status 204'),
   'the health check has an old digest': removed(
     get([...health, `digest ${'0'.repeat(32)}`]),

@@ -91,16 +91,15 @@ function isOurFault(kind: string): boolean {
 async function greet(helo: string, target: Target, probes: Asking, deadline: Deadline): Promise<Verdict> {
   const reply = await probes.tcp({ target, turns: [`HELO ${helo}\r\n`, 'QUIT\r\n'] }, deadline)
   if (!reply.ok) return failedWith(reply)
-  const [banner = '', welcome] = reply.value.answers ?? []
-  if (!hasStatus(banner, 220)) return wrongAnswer(`the greeting is ${firstWord(banner)}`, '220')
+  const [banner = '', welcome, goodbye] = reply.value.answers ?? []
+  if (!banner.startsWith('220 ')) return wrongReply('the greeting is', banner, '220')
   if (welcome === undefined) return wrongAnswer('HELO is not answered')
-  return hasStatus(welcome, 250) ? passed : wrongAnswer(`HELO is answered with ${firstWord(welcome)}`, '250')
+  if (!welcome.startsWith('250 ')) return wrongReply('HELO is answered with', welcome, '250')
+  return goodbye === undefined ? wrongAnswer('QUIT is not answered') : passed
 }
 
-function hasStatus(answer: string, status: number): boolean {
-  return new RegExp(`^${status}(?: |\\n)`).test(answer)
-}
-
-function firstWord(answer: string): string {
-  return /^[\x21-\x7e]{1,20}/.exec(answer)?.[0] ?? 'not SMTP'
+/** keepalived also rejects the right status if no space follows it, as in a reply of several lines. */
+function wrongReply(lead: string, reply: string, status: string): Verdict {
+  const word = /^[\x21-\x7e]{1,20}/.exec(reply)?.[0] ?? 'not SMTP'
+  return wrongAnswer(`${lead} ${word}`, word.startsWith(status) ? `${status} and a space` : status)
 }

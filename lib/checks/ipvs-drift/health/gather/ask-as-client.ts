@@ -74,7 +74,10 @@ function listTrials({ candidate: { checker, served }, verdict }: CheckAnswer): C
   const isLate = verdict.kind === 'timeout' && isConnected
   // A web server answers plain HTTP on a port for TLS with 400.
   const mayNeedTls = isAsked && !isLate && (verdict.status ?? 400) === 400 && verdict.isOtherPage !== true
-  const singles = [...(isLate ? [timeout] : []), ...request, ...(mayNeedTls ? [tls] : [])]
+  // SNI takes no address. A virtualhost may also contain a port, or headers.
+  const lacksName = checker.type === 'SSL_GET' && !page?.tlsName && /^[\w.-]*[a-z]$/i.test(page?.host ?? '')
+  const sni: CheckChange[] = isAsked && lacksName ? [['SNI', changePage({ tlsName: page.host })]] : []
+  const singles = [...(isLate ? [timeout] : []), ...sni, ...request, ...(mayNeedTls ? [tls] : [])]
   return [
     ...(place.length > 0 ? [place] : []),
     ...singles.map(change => [...place, change]),

@@ -18,7 +18,15 @@ const shortest = 2
  */
 export function isTrusted(answers: readonly CheckAnswer[]): boolean {
   const up = answers.filter(({ candidate, verdict }) => candidate.isUp && verdict.result !== 'unknown')
-  return up.length === 0 || up.some(({ verdict }) => verdict.result !== 'failed' || verdict.kind === 'answer')
+  return (
+    up.length === 0 ||
+    up.some(
+      ({ verdict }) =>
+        verdict.result !== 'failed' ||
+        verdict.kind === 'answer' ||
+        (verdict.cause === 'page' && verdict.kind !== 'timeout'),
+    )
+  )
 }
 
 export function failsWith({ verdict }: CheckAnswer, ...kinds: FailedVerdict['kind'][]): boolean {
@@ -40,8 +48,22 @@ export function contradictsTable(answer: CheckAnswer): boolean {
   const { isUp, isOnly, isTwin } = answer.candidate
   if (isTwin) return false
   if (answer.verdict.result === 'passed') return !isUp && isOnly
-  // keepalived may have a client certificate, or more permissions.
-  return isUp && failsWith(answer, 'refused', 'timeout', 'unreachable', 'answer')
+  // keepalived may have more permissions, or a TLS library that accepts older servers.
+  return isUp && !isTlsAlert(answer) && failsWith(answer, 'refused', 'timeout', 'unreachable', 'answer')
+}
+
+function isTlsAlert({ verdict }: CheckAnswer): boolean {
+  return verdict.result === 'failed' && verdict.kind === 'refused' && verdict.cause !== 'closed-port'
+}
+
+/** For a keepalived with a client certificate. The repeated check has none, so a server may reject only us. */
+export function excuseCertificate(answer: CheckAnswer): CheckAnswer {
+  const { candidate, verdict } = answer
+  const status = verdict.result === 'failed' ? verdict.status : undefined
+  const isRejected =
+    isTlsAlert(answer) || failsWith(answer, 'closed') || [400, 401, 403].includes(status ?? 0)
+  if (candidate.check !== 'SSL_GET' || !isRejected) return answer
+  return { candidate, verdict: { result: 'unknown', text: 'only keepalived has the client certificate' } }
 }
 
 /**

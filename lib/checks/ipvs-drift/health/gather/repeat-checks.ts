@@ -14,6 +14,7 @@ import { type CheckCandidate, chooseChecks, keyOf } from './choose-checks.ts'
 import {
   type CheckAnswer,
   contradictsTable,
+  excuseCertificate,
   isTrusted,
   isUnconnected,
   isUnreached,
@@ -50,7 +51,10 @@ export async function repeatChecks(
   const runsScripts = options['run-scripts'] && facts.manager?.isContainer !== true
   const chosen = chooseChecks(services, deadline.today(), runsScripts)
   const clients = await readCopies(chosen, pid, probes)
-  const repeated = keepWorst(await ask(chosen, probes, deadline))
+  const hasCertificate = facts.expected.ok && facts.expected.value.hasClientCertificate
+  const repeat = async (candidates: readonly CheckCandidate[]) =>
+    (await ask(candidates, probes, deadline)).map(each => (hasCertificate ? excuseCertificate(each) : each))
+  const repeated = keepWorst(await repeat(chosen))
   if (!isTrusted(repeated)) return facts
   const answers = await Promise.all(repeated.map(each => examineStandby(each, probes, deadline)))
   const reached = await findReached(answers, clients, () => readCopies(chosen, pid, probes), deadline)
@@ -89,7 +93,7 @@ export async function repeatChecks(
   // Each service gets one connection. So only those are asked again that have not accepted one.
   const closed = ignored.filter(isUnconnected).map(({ candidate }) => candidate)
   const open = ignored.filter(each => !isUnconnected(each))
-  const again = await ask(closed, probes, deadline)
+  const again = await repeat(closed)
   const health = [
     ...[...new Set(answers).difference(new Set(ignored))].map(toFact),
     ...again.filter(contradictsTable).map(answer => ({ ...toFact(answer), ignoredFor: seconds })),

@@ -77,6 +77,7 @@ function adviseCause(pair: ServerPair): Hint | undefined {
   )
   if (health.elsewhere !== undefined)
     return [fix(`If this is the wrong host, correct connect_ip at ${place}`)]
+  if (cause === 'page' && hint !== undefined) return hint
   if (health.client !== undefined && kind !== 'answer') {
     const check = `${health.check}${health.port === undefined ? '' : ` on port ${health.port}`}`
     return [

@@ -52,6 +52,7 @@ function describeDifference(
     ping: 'uses ping',
     'source address': `comes from ${checker?.source?.address ?? 'another address'} (bindto)`,
     TLS: check === 'SSL_GET' ? 'uses TLS on a port without TLS' : 'uses no TLS on a port with TLS',
+    SNI: 'sends no server name in TLS (SNI)',
     // People also put headers into virtualhost.
     'Host name': `sends ${/^[\w.:[\]-]+$/.test(host) ? `the Host name ${host}` : 'another Host name'}`,
     'HTTP version': 'uses HTTP/1.0',
@@ -78,7 +79,7 @@ export function adviseCorrection(health: HealthFact, place: string): Action | un
   const [difference, ...others] = client?.differences ?? []
   if (verdict.result !== 'failed' || difference === undefined || others.length > 0 || isUnwell(health))
     return undefined
-  const { text, status = 0 } = verdict
+  const { text, host, status = 0 } = verdict
   const answer: string = status === 0 ? 'the health check fails' : text
   const texts: Partial<Record<CheckDifference, string>> = {
     path:
@@ -87,6 +88,7 @@ export function adviseCorrection(health: HealthFact, place: string): Action | un
         : `Correct path or virtualhost at ${place}, or restore the page: ${answer}, but / works`,
     'Host name': `Correct or remove virtualhost at ${place}: ${answer} with it, but works without it`,
     'HTTP version': `Add http_protocol 1.1 at ${place}: ${answer} to HTTP/1.0, but works with HTTP/1.1`,
+    SNI: `Write enable_sni and virtualhost ${host} in SSL_GET at ${place}: it fails without SNI, but works with it`,
     TLS: `Use ${check === 'SSL_GET' ? 'HTTP_GET' : 'SSL_GET'} at ${place}: ${answer} with ${check}`,
     status:
       status < 300

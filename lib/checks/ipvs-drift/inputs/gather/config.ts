@@ -14,6 +14,7 @@ export function readExpected(configFiles: ConfigFiles, { read, diagnostics }: Co
   const { nftablesIpvsStart, netNamespace, ipvsNamespace, instance } = read.model.global
   const lines = linesOf([{ files: configFiles, read }], diagnostics)
   const files = [...sources.main, ...[...sources.includes.values()].flat()]
+  const tls = read.parsed.trees.checker.statements.find(({ keyword }) => keyword === 'SSL')
   return {
     configId,
     conditional: read.parsed.conditions.size > 0,
@@ -22,6 +23,9 @@ export function readExpected(configFiles: ConfigFiles, { read, diagnostics }: Co
     timeouts: read.model.global.timeouts,
     syncDaemon: syncDaemonOf(read.model),
     virtualServers: read.model.virtualServers,
+    ...(tls?.block?.statements.some(({ keyword }) => keyword === 'certificate') && {
+      hasClientCertificate: true,
+    }),
     errors: selectHidingErrors(diagnostics, read.parsed.trees).map(error => ({
       ...conceal(error, lines),
       related: undefined,

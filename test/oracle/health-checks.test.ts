@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest'
+import { readFiles } from '../../lib/parsers/keepalived/read-config.ts'
+import { repeatCheck } from '../../lib/probe/host/health/repeat.ts'
+import { world } from '../../lib/runtime/real-probes.ts'
+import { within } from '../support/deadline.ts'
+import { configFiles } from '../support/keepalived-config.ts'
+import { healthServers, timeoutSeconds, writeVirtualServer } from './health-servers.ts'
+
+test.concurrent.each(Object.entries(healthServers))(
+  'our replay agrees with keepalived: %s',
+  async (_, entry) => {
+    await using server = await entry.start()
+    const { model } = readFiles(configFiles(writeVirtualServer(entry, server.port))).read
+    const [checker] = model.virtualServers[0]?.realServers[0]?.checkers ?? []
+    if (checker === undefined) throw new Error(`no health check: ${entry.check}`)
+    const verdict = await within(30, deadline => repeatCheck(checker, timeoutSeconds, world, deadline))
+    expect(verdict).toMatchObject(
+      entry.failure === undefined
+        ? { result: entry.isUndecided ? 'unknown' : 'passed' }
+        : { result: 'failed', text: expect.stringContaining(entry.failure) },
+    )
+  },
+)
