@@ -1,6 +1,6 @@
 import { judgeDirector } from '../lib/checks/lvs-director/judge.ts'
 import { directorIdle, directorOptions, validateDirector } from '../lib/checks/lvs-director/options.ts'
-import { directorRules } from '../lib/checks/lvs-director/rules.ts'
+import { directorRules, listDirectorRules } from '../lib/checks/lvs-director/rules.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
 import { mainOf } from '../lib/runtime/main.ts'
 
@@ -38,8 +38,10 @@ export const check: Check = {
           about: 'Host check from the monitoring host: ping and the port of NRPE.',
         },
       ],
+      hostCheckLimit: 'for keepalived, VIPs and IPVS, run check_lvs_director without -H on the director',
       validate: validateDirector,
       idle: directorIdle,
+      listRules: listDirectorRules,
       isAboutItsHost: ({ hostname }) => hostname === undefined,
       isLight: ({ hostname, config }) => hostname !== undefined && config === undefined,
       gather: async (...given) =>

@@ -4,7 +4,7 @@ import {
   realServerOptions,
   validateRealServer,
 } from '../lib/checks/lvs-realserver/options.ts'
-import { realServerRules } from '../lib/checks/lvs-realserver/rules.ts'
+import { listRealServerRules, realServerRules } from '../lib/checks/lvs-realserver/rules.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
 import { mainOf } from '../lib/runtime/main.ts'
 
@@ -49,8 +49,10 @@ export const check: Check = {
           about: 'From the monitoring host: ping, and a page of the real server itself.',
         },
       ],
+      hostCheckLimit: 'for VIPs, ARP and load, run check_lvs_realserver --vip VIP on the real server',
       validate: validateRealServer,
       idle: realServerIdle,
+      listRules: listRealServerRules,
       isAboutItsHost: ({ hostname }) => hostname === undefined,
       isLight: ({ hostname, config }) => hostname !== undefined && config === undefined,
       gather: async (...given) =>

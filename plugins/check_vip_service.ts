@@ -8,7 +8,7 @@ import {
   judgeTcpService,
   judgeUdpService,
 } from '../lib/checks/vip-service/judge.ts'
-import { serviceRules } from '../lib/checks/vip-service/rules.ts'
+import { rulesOfModes, serviceRules } from '../lib/checks/vip-service/rules.ts'
 import { tcpOptions, validateTcp } from '../lib/checks/vip-service/tcp/options.ts'
 import { udpDeclined, udpOptions, validateUdp } from '../lib/checks/vip-service/udp/options.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
@@ -45,6 +45,7 @@ export const check: Check = {
       ],
       validate: validateHttp,
       idle: httpIdle,
+      listRules: () => rulesOfModes.http,
       describeImplied: describeImpliedHttp,
       isLight: ({ config }) => config === undefined,
       gather: async (...given) =>
@@ -65,6 +66,7 @@ export const check: Check = {
       ],
       validate: validateTcp,
       idle: tcpIdle,
+      listRules: () => rulesOfModes.tcp,
       describeImplied: describeImpliedTcp,
       isLight: ({ config }) => config === undefined,
       gather: async (...given) =>
@@ -95,6 +97,7 @@ export const check: Check = {
       ],
       validate: validateDns,
       idle: serviceIdle,
+      listRules: () => rulesOfModes.dns,
       isLight: ({ config }) => config === undefined,
       gather: async (...given) =>
         (await import('../lib/checks/vip-service/dns/gather.ts')).gatherDns(...given),
@@ -120,6 +123,7 @@ export const check: Check = {
       ],
       validate: validateUdp,
       idle: udpIdle,
+      listRules: () => rulesOfModes.udp,
       isLight: ({ config }) => config === undefined,
       gather: async (...given) =>
         (await import('../lib/checks/vip-service/udp/gather.ts')).gatherUdp(...given),

@@ -64,6 +64,11 @@ export function alerts(range: Range, value: number): boolean {
   return range.inside ? !below && !above : below || above
 }
 
+/** True if any value from 0 to `max` is outside its range. */
+export function canAlert(range: Range, max: number = Number.POSITIVE_INFINITY): boolean {
+  return range.inside ? range.start <= max && range.end >= 0 : alerts(range, 0) || alerts(range, max)
+}
+
 /** Describes good values, to follow "expected": `at most 10 s`, `between 10 and 20 %`. */
 export function describeRange(range: Range, unit = ''): string {
   const shown = (value: number) => formatNumber(value) + (unit === '' ? '' : ` ${unit}`)

@@ -36,6 +36,10 @@ export interface Mode<T extends Table, Facts> {
   validate?(options: Given<T>): string | undefined
   /** The calls in which an option has no effect. */
   readonly idle?: readonly Idle<Given<T>>[]
+  /** With -H, the mode only asks that host from outside. This clause says what it leaves out, and how to check that. */
+  readonly hostCheckLimit?: string
+  /** The rules that this call can report, if the check has others too. `--state` gets a note for those. */
+  listRules?(options: Given<T>): Rules
   /** Notes about options whose meaning differs between releases. Each shows how to make the call explicit. */
   describeImplied?(options: Given<T>): readonly string[]
   /** True if this call mostly waits for the network. `lvs-checks serve` gives all other calls a thread of their own. */

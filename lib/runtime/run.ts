@@ -2,9 +2,10 @@ import type { Hint } from '../core/action.ts'
 import { type Finding, metricsOf, override, state, statementsOf, withHost } from '../core/finding.ts'
 import type { Gap } from '../core/gap.ts'
 import { advise } from '../core/nearest.ts'
+import { say } from '../core/phrase.ts'
 import { checkFamilies, listSamples, renderPrometheus } from '../core/prometheus.ts'
 import { renderJson, renderLine, renderText } from '../core/render.ts'
-import { findRuleId } from '../core/rule.ts'
+import { findRuleId, type Rules } from '../core/rule.ts'
 import { exitCodes } from '../core/state.ts'
 import { quote, shorten } from '../core/text.ts'
 import { remaining } from '../probe/deadline.ts'
@@ -15,7 +16,7 @@ import type { Signal } from '../probe/signal.ts'
 import type { AnyMode, Check } from './check.ts'
 import { commonIdle, commonOptions, validateCommon } from './cli/common.ts'
 import { renderHelp } from './cli/help.ts'
-import { describeIdle, type Idle } from './cli/idle.ts'
+import { describeIdle, describeNeverTriggering, describeUnmatched, type Idle } from './cli/idle.ts'
 import type { Table, Values } from './cli/option.ts'
 import { asksFor, findName, type GivenOption, type Parsed, parseOptions, textsOf } from './cli/parse.ts'
 import { startDeadline } from './clock.ts'
@@ -386,15 +387,39 @@ function describeFileAsHost({ values: { hostname }, mode }: Call): string[] {
     : []
 }
 
+/** The notes that follow from the options of a call alone. */
+export function describeCall(call: Call): string[] {
+  const { check, mode, values } = call
+  const table: Table = tableOf(check, mode)
+  const possible: Rules = mode.listRules?.(values) ?? check.rules
+  const foreign = values.state.filter(({ rule }) => findRuleId(possible, rule) === undefined)
+  return [
+    ...describeIdle(idleOf(mode), table, values),
+    ...describeNeverTriggering(table, values, listGiven(call)),
+    ...describeUnmatched(
+      'state',
+      foreign.map(({ rule }) => rule),
+      'rule that this call can report',
+    ),
+    ...(mode.describeImplied?.(values) ?? []),
+  ]
+}
+
+/** The OK of a host check says what it has left out. A cluster does not get this sentence, because it checks the rest too. */
+function addHostCheckLimit({ mode, values }: Call, finding: Finding): Finding {
+  if (!mode.hostCheckLimit || values.hostname === undefined || finding.state !== 'OK') return finding
+  return { ...finding, text: say`${finding.text}. Host check only: ${mode.hostCheckLimit}` }
+}
+
 export function present(call: Call, examined: Examined, surroundings?: Surroundings): Result {
   const { check, mode, values } = call
   const notes = [
-    ...describeIdle(idleOf(mode), { ...commonOptions, ...mode.options }, values),
-    ...(mode.describeImplied?.(values) ?? []),
+    ...describeCall(call),
     ...(examined.finding.state === 'UNKNOWN' ? describeFileAsHost(call) : []),
     ...(examined.finding.notes ?? []),
   ]
-  const finding = notes.length === 0 ? examined.finding : { ...examined.finding, notes }
+  const limited: Finding = addHostCheckLimit(call, examined.finding)
+  const finding: Finding = { ...limited, notes: notes.length === 0 ? undefined : notes }
   const exitCode = exitCodes[finding.state]
   const answer = examined.facts === undefined ? undefined : mode.answer?.(examined.facts, values)
   if (answer !== undefined) return { exitCode, stdout: answer }

@@ -8,7 +8,7 @@ import { type PublishedFinding, renderText } from '../../lib/core/render.ts'
 import type { State } from '../../lib/core/state.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
 import type { Check } from '../../lib/runtime/check.ts'
-import { run } from '../../lib/runtime/run.ts'
+import { readCall, run } from '../../lib/runtime/run.ts'
 import { describeKinds } from '../lab/fixes/kinds.ts'
 import { describeLabels } from '../releases/labels.ts'
 import { listFlaws } from './hint.ts'
@@ -70,6 +70,18 @@ export function testScenarios(check: Check, folder: string, scenarios: Scenarios
     test('each command works as printed, names the clients that it cuts off, and its fix lasts', async () => {
       const findings = await Promise.all(Object.values(scenarios).map(judgeOnce))
       expect([...new Set(findings.flatMap(remarksOf).flatMap(listFlaws))]).toEqual([])
+    })
+
+    test('each call only reports rules that its mode lists, so that --state gets no false note', async () => {
+      for (const scenario of Object.values(scenarios)) {
+        const call = readCall(check, scenario.argv ?? [])
+        const listed = 'exitCode' in call ? undefined : call.mode.listRules?.(call.values)
+        const reported = listRules(await judgeOnce(scenario))
+        expect(
+          reported.filter(rule => listed && !(rule in listed)),
+          `${scenario.argv}`,
+        ).toEqual([])
+      }
     })
 
     test('a rule with the basis risk or lint claims no harm to clients', async () => {
@@ -153,6 +165,10 @@ export async function judge(
   })
   if (!result.stdout.startsWith('{')) throw new Error(result.stdout)
   return JSON.parse(result.stdout).finding
+}
+
+function listRules({ rule, children }: PublishedFinding): string[] {
+  return [...(rule === undefined ? [] : [rule]), ...children.flatMap(listRules)]
 }
 
 function remarksOf(finding: PublishedFinding): PublishedFinding[] {

@@ -32,6 +32,7 @@ import { measureLoad } from './load/metrics.ts'
 import { listReadings } from './load/readings.ts'
 import { metricsOf } from './metrics.ts'
 import { hostOf } from './names.ts'
+import { listNotes } from './notes.ts'
 import { type DriftOptions, isSelected, isWholeTable } from './options.ts'
 import { findOutages, judgeOutages } from './outages/judge/outages.ts'
 import { judgeRefusals } from './outages/judge/refused-clients.ts'
@@ -95,7 +96,8 @@ function judgeFacts(facts: DriftFacts, options: DriftOptions): Finding {
     countsConnections: table.value.source !== 'save',
     withOtherRole: drift.services.flatMap(listWithOtherRole),
   }
-  return { ...summary, details: [...summary.details, ...details], metrics, observed }
+  const notes: string[] = listNotes(all, drift.services, options)
+  return { ...summary, details: [...summary.details, ...details], metrics, observed, notes }
 }
 
 function listWithOtherRole({ expected: { service }, pairs }: ServiceDrift): string[] {

@@ -1,16 +1,16 @@
 import { parseAddress } from '../../core/address.ts'
 import { type Endpoint, parseEndpoint } from '../../core/endpoint.ts'
-import { parseRange, type Range, warnsFirst } from '../../core/range.ts'
+import { alerts, parseDecimal, parseRange, type Range, warnsFirst } from '../../core/range.ts'
 import type { Service } from '../../core/service.ts'
 import { isInSubnet } from '../../core/subnet.ts'
 import { familyIdle, type Given } from '../../runtime/cli/common.ts'
 import type { Idle } from '../../runtime/cli/idle.ts'
 import { flag, type Kind, many, single, withDefault } from '../../runtime/cli/option.ts'
-import { address, file, range } from '../../runtime/cli/option-types.ts'
+import { address, file, percentRange, range } from '../../runtime/cli/option-types.ts'
 import { configDefault, configFile, configIdOption, noKeepalivedOption, pidFile } from '../config-options.ts'
 
 /** Selects the virtual servers of an address, of an address and a port, of a network, or of a firewall mark. */
-type ServiceFilter =
+export type ServiceFilter =
   | { readonly fwmark: number }
   | { readonly network: string; readonly prefix: number }
   | Endpoint
@@ -39,13 +39,33 @@ function parseNetwork(words: string): ServiceFilter | undefined {
 
 /** As a range, `2` means "at most 2". That would stay OK while the real servers fail. */
 function serverCount(example: string): Kind<Range> {
-  const isNumber = (text: string): boolean => /^\d{1,9}$/.test(text)
+  const isNumber = (text: string): boolean => parseDecimal(text) !== undefined
   return {
     ...range('', example),
     expected: `a lower limit (${example}) or a pair of limits (2:10)`,
     parse: text => (isNumber(text) ? undefined : parseRange(text)),
     advise: text =>
       isNumber(text) ? `use ${text}: for at least ${text}, or 0:${text} for at most ${text}` : undefined,
+  }
+}
+
+/**
+ * The share of real servers that are up. A threshold without a lower limit, such as `75`, would stay OK while they fail.
+ * `0` is valid: it alarms if any of them is down.
+ */
+function serverShare(example: string): Kind<Range> {
+  return {
+    ...percentRange(example),
+    expected: `a lower limit in percent such as ${example}`,
+    parse: text => {
+      const share: Range | undefined = parseRange(text)
+      if (share === undefined || alerts(share, 0.1)) return share
+      return alerts(share, 100) || parseDecimal(text) !== undefined ? undefined : share
+    },
+    advise: text => {
+      const [, limit] = /^(?:[0~]:)?([\d.]+)%?$/.exec(text) ?? []
+      return limit && `use ${limit}: for at least ${limit} % of the real servers`
+    },
   }
 }
 
@@ -88,13 +108,13 @@ export const driftOptions = {
     section: 'Health checks',
     since: '0.2.0',
   }),
-  warning: withDefault(range('percent', '100:'), '100:', {
+  warning: withDefault(serverShare('100:'), '100:', {
     short: 'w',
     help: 'WARNING if the share of real servers that are up is outside this range, for any virtual server.',
     section: 'Thresholds',
     main: true,
   }),
-  critical: single(range('percent', '50:'), {
+  critical: single(serverShare('50:'), {
     short: 'c',
     help: 'CRITICAL if this share is outside this range. Without any usable real server it is always CRITICAL.',
     section: 'Thresholds',
@@ -214,7 +234,7 @@ export function isWholeTable(options: Pick<DriftOptions, 'virtual-server'>): boo
   return options['virtual-server'].length === 0
 }
 
-function matches(service: Service, filter: ServiceFilter): boolean {
+export function matches(service: Service, filter: ServiceFilter): boolean {
   if ('fwmark' in filter) return service.kind === 'fwmark' && service.mark === filter.fwmark
   if (service.kind === 'fwmark') return false
   if ('network' in filter) return isInSubnet(service.address, filter.network, filter.prefix)

@@ -12,6 +12,8 @@ export interface ConfigFacts {
   readonly peer?: PeerFacts
   readonly backup?: Backups
   readonly test?: Outcome<TestFacts>
+  /** The names in --preference that no tracker of the file has. */
+  readonly unknownPreferences?: readonly string[]
 }
 
 /** The configuration of the other director. */

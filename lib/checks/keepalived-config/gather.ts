@@ -51,9 +51,15 @@ export async function gatherConfig(
     rule === 'script-stops-keepalived' && values?.movesVips !== 'no' ? (about?.trackers ?? []) : [],
   )
   const ofPair: ConfigGiven = { ...options, preference: [...options.preference, ...stoppers] }
+  const isTracked = (name: string): boolean =>
+    model.instances.some(({ candidate }) =>
+      (candidate?.conduct?.watches ?? candidate?.trackers)?.some(each => each.name === name),
+    )
+  const unknownPreferences: string[] = options.preference.filter(name => !isTracked(name))
   return {
     path,
     configId,
+    ...(unknownPreferences.length > 0 && { unknownPreferences }),
     reading: success(reading),
     running: await gatherRunning(located.value, model, reading.remarks, probes, deadline),
     peer: peer === undefined ? undefined : await gatherPeer(config, peer, ofPair, probes, deadline),

@@ -2,6 +2,7 @@ import { type Finding, group, levelOf, state } from '../../core/finding.ts'
 import type { Metric } from '../../core/metric.ts'
 import type { Level } from '../../core/state.ts'
 import { count } from '../../core/text.ts'
+import { describeUnmatched } from '../../runtime/cli/idle.ts'
 import { judgeBackup } from './backup/judge.ts'
 import type { ConfigFacts } from './facts.ts'
 import type { ConfigReading } from './file/facts.ts'
@@ -30,9 +31,14 @@ export function judgeConfig(facts: ConfigFacts, options: ConfigGiven): Finding {
   ]
   const metrics = metricsOf(reading.value, findings)
   const text = describe(path, reading.value, findings)
-  return findings.length === 0
-    ? state('OK', text, { metrics })
-    : group(text, joinDifferences(findings), { metrics })
+  const verdict: Finding =
+    findings.length === 0
+      ? state('OK', text, { metrics })
+      : group(text, joinDifferences(findings), { metrics })
+  return {
+    ...verdict,
+    notes: describeUnmatched('preference', facts.unknownPreferences ?? [], 'tracker of this file'),
+  }
 }
 
 /** `keepalived.conf is correct: 1 VRRP instance, 1 virtual server with 2 real servers`. */

@@ -2,7 +2,7 @@ import { parseRange, type Range } from '../../core/range.ts'
 import { newestVersion } from '../../parsers/keepalived/version.ts'
 import type { Given } from '../../runtime/cli/common.ts'
 import { flag, type Kind, many, single } from '../../runtime/cli/option.ts'
-import { file, text } from '../../runtime/cli/option-types.ts'
+import { file, text, whyRangeNeverTriggers } from '../../runtime/cli/option-types.ts'
 import { configDefault, configFile, configId, configIdOption } from '../config-options.ts'
 
 const peerFile: Kind<string> = { ...file, example: '/var/backups/lvs2/keepalived.conf' }
@@ -40,6 +40,7 @@ const ageRange: Kind<AgeRange> = {
     if (found === undefined) return undefined
     return { range: found, unit: letter === 'h' ? 'hours' : 'days' }
   },
+  whyNeverTriggers: ({ range }) => whyRangeNeverTriggers(range),
 }
 
 /** The range in seconds, for the performance data. */

@@ -2,6 +2,7 @@ import { spellHint } from '../../core/action.ts'
 import { type Finding, group } from '../../core/finding.ts'
 import { count } from '../../core/text.ts'
 import type { Manager } from '../../probe/host/keepalived-manager.ts'
+import { describeUnmatched } from '../../runtime/cli/idle.ts'
 import { fitHints } from '../fit-hints.ts'
 import { describeConfig, judgeConfig } from './daemon/judge/config.ts'
 import { judgeProcesses } from './daemon/judge/processes.ts'
@@ -58,7 +59,21 @@ function judgeLocal(facts: LocalFacts, options: DirectorOptions): Finding {
   return {
     ...group(summarize(view), findings, { metrics, details }),
     ...(unchecked.length > 0 && { unchecked }),
+    notes: listNotes(view),
   }
+}
+
+/** Notes about the options that have nothing to apply to on this director. */
+function listNotes({ options, expected, facts }: DirectorView): string[] {
+  const tracked = expected?.instances.flatMap(({ scripts = [] }) => scripts)
+  const unknown = options['leader-script'].filter(name => tracked?.includes(name) === false)
+  const unmeasured = (['conntrack-warning', 'conntrack-critical'] as const).filter(
+    name => options[name] && facts.settings.conntrackCount === undefined,
+  )
+  return [
+    ...describeUnmatched('leader-script', unknown, 'tracked script'),
+    ...unmeasured.map(name => `--${name} can never trigger: the check sees no connection tracking table`),
+  ]
 }
 
 /** `VI_1 MASTER, VI_2 BACKUP, keepalived is running, 3 virtual servers`: true whatever the problems are. */

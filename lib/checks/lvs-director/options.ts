@@ -1,8 +1,8 @@
 import { type Range, warnsFirst } from '../../core/range.ts'
 import { families, type Given } from '../../runtime/cli/common.ts'
-import type { Idle } from '../../runtime/cli/idle.ts'
-import { flag, type Kind, many, single } from '../../runtime/cli/option.ts'
-import { duration, file, host, port, range } from '../../runtime/cli/option-types.ts'
+import { type Idle, isGiven } from '../../runtime/cli/idle.ts'
+import { flag, type Kind, many, type Option, single } from '../../runtime/cli/option.ts'
+import { duration, file, host, percentRange, port, range } from '../../runtime/cli/option-types.ts'
 import {
   configDefault,
   configFile,
@@ -110,11 +110,11 @@ export const directorOptions = {
     help: 'CRITICAL if it is outside this range.',
     section: thresholds,
   }),
-  'conntrack-warning': single(range('percent', `${conntrackLimits.warning}`), {
+  'conntrack-warning': single(percentRange(`${conntrackLimits.warning}`), {
     help: 'WARNING if the connection tracking table is fuller than this, in percent. Default: 80.',
     section: thresholds,
   }),
-  'conntrack-critical': single(range('percent', `${conntrackLimits.critical}`), {
+  'conntrack-critical': single(percentRange(`${conntrackLimits.critical}`), {
     help: 'CRITICAL if it is fuller than this. Default: 95.',
     section: thresholds,
   }),
@@ -193,10 +193,10 @@ export function validateDirector(options: DirectorOptions): string | undefined {
 
 /** With -H, the check reads nothing on the director itself. */
 function validateRemote(options: DirectorOptions): string | undefined {
-  const local = (Object.keys(directorOptions) as (keyof typeof directorOptions)[]).find(name => {
-    const value = options[name]
-    const isGiven = Array.isArray(value) ? value.length > 0 : value !== undefined && value !== false
-    return isGiven && !['hostname', 'port', 'nrpe', 'ping-first'].includes(name)
-  })
+  const [local] =
+    Object.entries<Option>(directorOptions).find(
+      ([name, option]) =>
+        option.section !== fromMonitor && isGiven(option, options[name as keyof DirectorOptions]),
+    ) ?? []
   return local === undefined ? undefined : `use only one of -H and --${local}`
 }

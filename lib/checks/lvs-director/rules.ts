@@ -8,15 +8,20 @@ import { filterRules } from './packet-filter/rules.ts'
 import { pathRules } from './path/rules.ts'
 import { rolesRules } from './roles/rules.ts'
 
-export const directorRules = {
+/** The rules of a call without -H. */
+const localRules = {
   ...daemonRules,
   ...rolesRules,
   ...ipvsRules,
   ...filterRules,
   ...pathRules,
   ...logRules,
-  ...fromOutsideRules,
-  ...doorRules,
 } as const satisfies Rules
+
+export const directorRules = { ...localRules, ...fromOutsideRules, ...doorRules } as const satisfies Rules
+
+export function listDirectorRules({ hostname }: { readonly hostname?: string }): Rules {
+  return hostname === undefined ? { ...localRules, ...doorRules } : fromOutsideRules
+}
 
 export type DirectorRule = keyof typeof directorRules

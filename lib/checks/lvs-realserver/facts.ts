@@ -13,6 +13,7 @@ import type { Socket } from '../../parsers/host/socket.ts'
 import type { Method } from '../../parsers/keepalived/model.ts'
 import type { Unit } from '../../probe/host/idle-units.ts'
 import type { ListeningProgram } from '../../probe/host/listeners.ts'
+import type { OwnAddress } from '../../probe/host/own-address.ts'
 import type { Failure, Outcome } from '../../probe/outcome.ts'
 import type { Connected } from '../connected-clients.ts'
 import type { Backups } from '../keepalived-config/backup/facts.ts'
@@ -228,6 +229,8 @@ export interface RemoteFacts {
   readonly ping?: TargetFacts
   readonly ports: readonly TcpAttempt[]
   readonly page?: HttpAttempt
+  /** The address looks like a VIP of this host. */
+  readonly own?: OwnAddress
 }
 
 /** Empty if they cannot be read: the topic `interfaces` reports that. */

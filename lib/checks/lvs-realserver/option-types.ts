@@ -1,8 +1,9 @@
 import { parseAddress } from '../../core/address.ts'
 import { parseEndpoint } from '../../core/endpoint.ts'
-import { parseRange, type Range } from '../../core/range.ts'
+import { canAlert, parseRange, type Range } from '../../core/range.ts'
 import type { Protocol } from '../../core/service.ts'
 import type { Kind } from '../../runtime/cli/option.ts'
+import { whyRangeNeverTriggers } from '../../runtime/cli/option-types.ts'
 
 /** Value kinds that only check_lvs_realserver has. */
 
@@ -54,4 +55,7 @@ export const loadRanges: Kind<LoadRanges> = {
     if (ranges.includes(undefined) || ![1, 3].includes(ranges.length)) return undefined
     return one && five && fifteen && [one, five, fifteen]
   },
+  // `0:,0:,2` judges only one average on purpose.
+  whyNeverTriggers: ranges =>
+    ranges.some(each => canAlert(each)) ? undefined : whyRangeNeverTriggers(ranges[0]),
 }

@@ -1,7 +1,7 @@
 import { parseAddress } from '../../core/address.ts'
 import { warnsFirst } from '../../core/range.ts'
 import { chosenFamily, families, type Given } from '../../runtime/cli/common.ts'
-import type { Idle } from '../../runtime/cli/idle.ts'
+import { type Idle, isGiven } from '../../runtime/cli/idle.ts'
 import { flag, many, single, withDefault } from '../../runtime/cli/option.ts'
 import { address, choice, file, host, integer, interfaceName, text } from '../../runtime/cli/option-types.ts'
 import { checkConfigId, configOptionsFor } from '../config-options.ts'
@@ -160,12 +160,9 @@ export function validateRealServer(options: RealServerOptions): string | undefin
 }
 
 function findGiven(options: RealServerOptions, table: object): string | undefined {
-  const given = Object.entries(options).find(
-    ([name, value]) =>
-      Object.hasOwn(table, name) &&
-      (Array.isArray(value) ? value.length > 0 : value !== undefined && value !== false),
-  )
-  return given?.[0]
+  return Object.entries(options).find(
+    ([name, value]) => Object.hasOwn(table, name) && isGiven(undefined, value),
+  )?.[0]
 }
 
 function validateRemote(options: RealServerOptions): string | undefined {

@@ -17,7 +17,8 @@ import { tunnelRules } from './tunnel/rules.ts'
 import { scriptRules } from './vip-script/rules.ts'
 import { vipRules } from './vips/rules.ts'
 
-export const realServerRules = {
+/** The rules of a call without -H. */
+const localRules = {
   ...interfaceRules,
   ...vipRules,
   ...serviceRules,
@@ -34,8 +35,13 @@ export const realServerRules = {
   ...settingsRules,
   ...scriptRules,
   ...doorRules,
-  ...withHostname(remoteRules),
 } as const satisfies Rules
+
+export const realServerRules = { ...localRules, ...withHostname(remoteRules) } as const satisfies Rules
+
+export function listRealServerRules({ hostname }: { readonly hostname?: string }): Rules {
+  return hostname === undefined ? localRules : remoteRules
+}
 
 function withHostname<R extends Rules>(rules: R): R {
   const entries = Object.entries(rules).map(([id, rule]) => [id, { ...rule, when: `with -H: ${rule.when}` }])

@@ -1,12 +1,14 @@
 import { type Finding, group, state } from '../../core/finding.ts'
+import type { Gap } from '../../core/gap.ts'
 import { groupAlike } from '../../core/group-alike.ts'
 import type { Metric } from '../../core/metric.ts'
 import { type Phrase, say, spell, thisHost } from '../../core/phrase.ts'
 import { count, plural, withVerb } from '../../core/text.ts'
 import { macsOf } from '../../parsers/arp/round.ts'
+import { checkRealServer } from './actions.ts'
 import { judgeAdverts, judgeOtherClusters } from './adverts/judge.ts'
 import { judgeAnswers } from './answers/judge/answers.ts'
-import { judgeOwner, showThisHost } from './answers/judge/directors.ts'
+import { judgeOwner, nameOfThisHost, showThisHost } from './answers/judge/directors.ts'
 import { type AskedVip, countHolders, describeAnswers, nameVips } from './asked-vip.ts'
 import type { ConflictFacts, RoutedVip, VipFacts } from './facts.ts'
 import type { ConflictOptions } from './options.ts'
@@ -15,6 +17,22 @@ import { reportFailure } from './rules.ts'
 
 /** Decides whether one director, and no other host, holds each VIP. */
 export function judgeConflict(facts: ConflictFacts, options: ConflictOptions): Finding {
+  return { ...judgeHolders(facts, options), unchecked: listUnheard(facts) }
+}
+
+/** A real server does not hear its own ARP answers. On a director with the VIP on lo, other checks cover them. */
+function listUnheard(facts: ConflictFacts): Gap[] | undefined {
+  const own = facts.vips.find(
+    ({ family, place }) => family === 4 && place.ok && place.value.onLoopback && !place.value.held,
+  )
+  if (own === undefined || facts.isDirector || nameOfThisHost(facts) !== undefined) return undefined
+  const actions = [checkRealServer(own.vip, 'Run here')]
+  return [
+    { subject: 'the ARP answers of this host', reason: `it has ${own.vip} itself, on a loopback`, actions },
+  ]
+}
+
+function judgeHolders(facts: ConflictFacts, options: ConflictOptions): Finding {
   const { problem, peerProblem, vips, routed = [], withoutVips, withoutVrrp } = facts
   if (problem !== undefined) return reportFailure('nothing-to-ask', '', problem)
   if (withoutVips !== undefined)

@@ -1,5 +1,5 @@
 import { type Action, elsewhere, fix, look } from '../../core/action.ts'
-import type { About, Extras, Finding } from '../../core/finding.ts'
+import { type About, type Extras, type Finding, metricsOf } from '../../core/finding.ts'
 import { groupAlike } from '../../core/group-alike.ts'
 import type { Metric } from '../../core/metric.ts'
 import { askingHost, say } from '../../core/phrase.ts'
@@ -29,6 +29,21 @@ export function reportAskedItself(
     elsewhere(fix('Run this check on the monitoring host, not on a director or a real server')),
   ]
   return report('asked-itself', text, { actions, ...extras })
+}
+
+/**
+ * Replaces the OK of a host check that has asked a VIP of its own host. Only a VIP on a loopback is certain enough for
+ * UNKNOWN, which would mark the host as down.
+ * @param command checks this host itself
+ */
+export function judgeAskedVip(verdict: Finding, own: OwnAddress | undefined, command: string): Finding {
+  if (own === undefined || verdict.state !== 'OK') return verdict
+  const itself: Finding = reportAskedItself([own], 'the check has only asked itself', {
+    about: { vips: [own.address] },
+    actions: [look('If it is a VIP, check this host with', command)],
+    metrics: metricsOf(verdict).map(each => (own.quiet ? { ...each, value: undefined } : each)),
+  })
+  return own.quiet ? itself : { ...itself, state: 'OK', advice: true, clients: 'nothing yet' }
 }
 
 /** A fault of the host that asks. */

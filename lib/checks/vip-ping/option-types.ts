@@ -38,6 +38,8 @@ export function limits(usual: PingLimits): Kind<PingLimits> {
       const loss = parseDecimal(percent) ?? 0
       return rta > 0 && rta <= longestRta && loss > 0 && loss < 1000 ? { rta, loss } : undefined
     },
+    whyNeverTriggers: ({ loss }) =>
+      loss > 100 ? 'the packet loss is at most 100 %, so only the time counts' : undefined,
   }
 }
 

@@ -76,4 +76,11 @@ export const pingRules = {
   },
 } as const satisfies Rules
 
+/** For check_lvs_director and check_lvs_realserver with -H. */
+export const askedItselfAsHost = {
+  ...pingRules['asked-itself'],
+  cases: { 'if it is on a network interface, and so may be a second address of this host': 'advice' },
+  when: 'the address looks like a VIP of this host, so the check has only asked itself',
+} as const
+
 export const report = makeReporter(pingRules)

@@ -1,9 +1,26 @@
 import { type Endpoint, parseEndpoint, parseHost } from '../../core/endpoint.ts'
-import { parseRange, type Range } from '../../core/range.ts'
+import { canAlert, parseRange, type Range } from '../../core/range.ts'
+import { quote } from '../../core/text.ts'
 import type { TlsVersion } from '../../probe/net/target.ts'
 import type { Kind } from '../../runtime/cli/option.ts'
-import { adviseHost, choice } from '../../runtime/cli/option-types.ts'
-import { compilePattern } from './http/posix-pattern.ts'
+import { adviseHost, choice, range, text, whyRangeNeverTriggers } from '../../runtime/cli/option-types.ts'
+import { compilePattern, matchesEverything, matchesNothing } from './http/posix-pattern.ts'
+
+/** A threshold for the time of an answer. */
+export function responseTime(example: string): Kind<Range> {
+  return {
+    ...range('seconds', example),
+    whyNeverTriggers: (value, { timeout, 'no-reply-needed': isOneWay }) => {
+      if (isOneWay) return 'without an answer, the check measures no time'
+      return canAlert(value, Number(timeout)) ? undefined : `the check ends after ${timeout} s (-t)`
+    },
+  }
+}
+
+/** A text that an answer must contain. Only an empty one can never trigger, and the runtime notes that for each pattern. */
+export function expectedText(example: string): Kind<string> {
+  return { ...text('TEXT', example), whyNeverTriggers: () => undefined }
+}
 
 /** `30` or `30,14`: the days a certificate must still be valid, for WARNING and CRITICAL. */
 export const certificateDays: Kind<{ readonly warning: Range; readonly critical: Range }> = {
@@ -152,6 +169,12 @@ export const statusTexts: Kind<readonly string[]> = {
     const parts = text.split(',').map(part => part.trim())
     return parts.some(part => part === '') ? undefined : parts
   },
+  whyNeverTriggers: (texts, options) => {
+    const version: string = options['http-version'] === '2' ? 'HTTP/2' : 'HTTP/1.1'
+    for (let status = 200; status < 600; status++)
+      if (!texts.some(each => `${version} ${status}`.includes(each))) return undefined
+    return `each status line of ${version} matches ${quote(texts.join())}`
+  },
 }
 
 /** `MIN` or `MIN:MAX` bytes, as in check_http. */
@@ -163,6 +186,7 @@ export const pageSize: Kind<Range> = {
     const [, least, most = ''] = /^(\d{1,12})(?::(\d{1,12}))?$/.exec(text) ?? []
     return least === undefined ? undefined : parseRange(`${least}:${most}`)
   },
+  whyNeverTriggers: (value, options) => whyRangeNeverTriggers(value, Number(options['max-body'])),
 }
 
 const ageUnits: Readonly<Record<string, number>> = { '': 1, m: 60, h: 3600, d: 86_400 }
@@ -192,4 +216,8 @@ export const pattern: Kind<string> = {
   example: 'sign(ed)? in',
   parse: text =>
     text === '' || text.length > 1_000 || compilePattern(text, {}) === undefined ? undefined : text,
+  whyNeverTriggers: (value, options) => {
+    if (options['invert-regex']) return matchesNothing(value) ? 'no page matches it' : undefined
+    return matchesEverything(value) ? 'every page matches it' : undefined
+  },
 }

@@ -2,13 +2,13 @@ import { warnsFirst } from '../../core/range.ts'
 import type { ProxyVersion } from '../../probe/net/proxy-header.ts'
 import type { Given } from '../../runtime/cli/common.ts'
 import { flag, many, maybe, single, type Values, withDefault } from '../../runtime/cli/option.ts'
-import { choice, endpoint, file, integer, range } from '../../runtime/cli/option-types.ts'
+import { choice, endpoint, file, integer, percentRange } from '../../runtime/cli/option-types.ts'
 import { checkConfigId, configOptionsFor } from '../config-options.ts'
-import { certificateDays, tlsVersion } from './option-types.ts'
+import { certificateDays, responseTime, tlsVersion } from './option-types.ts'
 
 /** The options that both modes of check_vip_service have. */
 export const serviceOptions = {
-  warning: single(range('seconds', '2'), {
+  warning: single(responseTime('2'), {
     short: 'w',
     help: 'WARNING if the answer takes longer, in seconds.',
     lastWins: true,
@@ -16,7 +16,7 @@ export const serviceOptions = {
     section: 'Thresholds',
     main: true,
   }),
-  critical: single(range('seconds', '5'), {
+  critical: single(responseTime('5'), {
     short: 'c',
     help: 'CRITICAL if the answer takes longer, in seconds.',
     lastWins: true,
@@ -29,11 +29,11 @@ export const serviceOptions = {
     section: 'Behind the VIP',
     main: true,
   }),
-  'failed-warning': withDefault(range('%', '10'), '0', {
+  'failed-warning': withDefault(percentRange('10'), '0', {
     help: 'WARNING if more of the connections fail than this, in percent.',
     section: 'Behind the VIP',
   }),
-  'failed-critical': withDefault(range('%', '30'), '20', {
+  'failed-critical': withDefault(percentRange('30'), '20', {
     help: 'CRITICAL if more of the connections fail than this, in percent.',
     section: 'Behind the VIP',
   }),

@@ -24,6 +24,16 @@ export const serviceRules = {
   ...realServerRules,
 } as const satisfies Rules
 
+const ofAllModes = { ...connectionRules, ...vipRules, ...realServerRules }
+
+/** The rules that each mode can report. */
+export const rulesOfModes = {
+  http: { ...ofAllModes, ...httpRules, ...tlsRules },
+  tcp: { ...ofAllModes, ...tcpRules, ...exchangeRules, ...databaseRules, ...tlsRules },
+  dns: { ...ofAllModes, ...udpRules, ...dnsRules },
+  udp: { ...ofAllModes, ...udpRules, ...tcpRules },
+} satisfies Record<string, Rules>
+
 export const report = makeReporter(serviceRules)
 
 /** Otherwise clients still get their answer, as with a certificate that expires soon. */

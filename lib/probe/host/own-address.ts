@@ -63,3 +63,16 @@ function isOrdinary({ interface: device, address }: Holding, interfaces: readonl
   const oldest = listGlobal(device).at(address.family === 4 ? 0 : -1)
   return oldest?.address === address.address
 }
+
+/**
+ * The address at which a host check has got its answer, if that looks like a VIP of this host. A host may check itself
+ * by its ordinary address.
+ */
+export async function findAskedVip(
+  address: string | undefined,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<OwnAddress | undefined> {
+  const [own] = (await findOwnAddresses([address ?? ''], probes, deadline)).values()
+  return own?.ordinary ? undefined : own
+}

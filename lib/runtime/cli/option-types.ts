@@ -6,7 +6,7 @@ import {
   parseEndpoint,
   parseHost,
 } from '../../core/endpoint.ts'
-import { parseDecimal, parseRange, type Range } from '../../core/range.ts'
+import { canAlert, parseDecimal, parseRange, type Range } from '../../core/range.ts'
 import { parseState, type State } from '../../core/state.ts'
 import { guessHost } from '../../core/typed-host.ts'
 import type { Kind } from './option.ts'
@@ -34,14 +34,24 @@ function within(value: number | undefined, min: number, max: number): number | u
   return value !== undefined && value >= min && value <= max ? value : undefined
 }
 
-/** A threshold range of the Monitoring Plugins guidelines. */
-export function range(unit: string, example: string): Kind<Range> {
+/** A threshold range of the Monitoring Plugins guidelines, for values from 0 to `max`. */
+export function range(unit: string, example: string, max?: number): Kind<Range> {
   return {
     placeholder: 'RANGE',
     expected: `a range${unit === '' ? '' : ` in ${unit}`} such as ${example}, 10:20, ~:10 or @10:20`,
     example,
     parse: parseRange,
+    whyNeverTriggers: value => whyRangeNeverTriggers(value, max),
   }
+}
+
+export function percentRange(example: string): Kind<Range> {
+  return range('percent', example, 100)
+}
+
+export function whyRangeNeverTriggers(value: Range, max?: number): string | undefined {
+  if (!canAlert(value)) return 'it accepts every value'
+  return canAlert(value, max) ? undefined : `the value is at most ${max}`
 }
 
 export function choice<T extends string>(...words: readonly T[]): Kind<T> {

@@ -1,3 +1,6 @@
+/** The values of the options of any check, by their long names. */
+export type AnyValues = Readonly<Record<string, unknown>>
+
 /** How to read the value of an option. `parse` returns undefined if the text is invalid. */
 export interface Kind<T> {
   /** The word for the value in usage lines, such as `RTA,PL%`. */
@@ -9,6 +12,8 @@ export interface Kind<T> {
   parse(text: string): T | undefined
   /** What to write instead of a text that people often try. */
   advise?(text: string): string | undefined
+  /** For a threshold or a pattern: why this value can never trigger in a call with these options. The output then has a note. */
+  whyNeverTriggers?(value: T, options: AnyValues): string | undefined
 }
 
 interface Described {

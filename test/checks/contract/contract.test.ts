@@ -51,6 +51,7 @@ async function refusal(name: string, argv: readonly string[]): Promise<Output> {
 /** Several checks have these rules, with the same meaning. If you add one, its remedy must be the same everywhere. */
 const shared = [
   'addresses-unreadable',
+  'asked-itself',
   'backup-age',
   'backup-differs',
   'backup-line-ends',

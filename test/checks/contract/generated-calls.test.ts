@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest'
 import { checkOf, wordsOf } from '../../../lib/cluster/site/options/call.ts'
 import { watchConfiguration } from '../../../lib/commands/objects/watch-configuration.ts'
-import { describeIdle } from '../../../lib/runtime/cli/idle.ts'
-import { idleOf, readCall, tableOf } from '../../../lib/runtime/run.ts'
+import { describeCall, readCall } from '../../../lib/runtime/run.ts'
 import { checks, pair, planOf } from '../../support/plan.ts'
 
 test.each(['transport: nrpe', 'transport: ssh'])(
@@ -17,9 +16,7 @@ test.each(['transport: nrpe', 'transport: ssh'])(
     const notes = calls.flatMap(call => {
       const check = checkOf(call, checks)
       const read = readCall(check, wordsOf(call, check))
-      return 'stdout' in read
-        ? read.stdout
-        : describeIdle(idleOf(read.mode), tableOf(check, read.mode), read.values)
+      return 'stdout' in read ? read.stdout : describeCall(read)
     })
     expect(notes).toEqual([])
   },

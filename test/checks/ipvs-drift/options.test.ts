@@ -74,6 +74,8 @@ test.each<[argv: string[], names: string[]]>([
   [['--virtual-server', 'fwmark:x'], ['fwmark:x']],
   [['--ignore', '192.0.2.0/33'], ['192.0.2.0/33']],
   [['--ignore', '192.0.2/24'], ['192.0.2/24']],
+  [['-w', '75'], ['use 75: for at least 75 %']],
+  [['-c', '50%'], ['use 50: for at least 50 %']],
   [['--config', ''], ['--config']],
   [
     ['-H', '192.0.2.1'],

@@ -1,5 +1,12 @@
 import { expect, test } from 'vitest'
-import { backupPathOf, compareBackup } from '../../../lib/checks/keepalived-config/backup/gather.ts'
+import {
+  backupPathOf,
+  compareBackup,
+  compareWithBackup,
+} from '../../../lib/checks/keepalived-config/backup/gather.ts'
+import { success } from '../../../lib/probe/outcome.ts'
+import { within } from '../../support/deadline.ts'
+import { probesThatAnswer } from '../../support/probes.ts'
 
 const text = 'global_defs {\n    router_id lvs1\n}\n'
 
@@ -25,4 +32,15 @@ test.each([
   ['/srv/shared.conf', '/backup/srv/shared.conf'],
 ])('in a folder: %s', (file, expected) => {
   expect(backupPathOf(file, '/etc/keepalived', '/backup')).toBe(expected)
+})
+
+test.each([
+  ['file', '/etc/keepalived/../keepalived/keepalived.conf'],
+  ['directory', '/etc/keepalived/'],
+])('the checked file is not its own backup: a %s', async (type, backup) => {
+  const files = [{ identity: '/etc/keepalived/keepalived.conf', text }]
+  const probes = probesThatAnswer(success({ type }) as never)
+  expect(await within(5, deadline => compareWithBackup(files, backup, probes, deadline))).toMatchObject([
+    { answer: { ok: false, text: expect.stringContaining('itself') } },
+  ])
 })

@@ -49,6 +49,13 @@ export const fromOutsideProblems: Readonly<
       hints: ['ss -ltn'],
     },
   },
+  'asked-itself': {
+    'the address is a VIP on lo of this host': {
+      ...remote({ own: { address: '192.0.2.11', interface: 'lo', quiet: true, ordinary: false } }),
+      names: ['192.0.2.11', 'lo'],
+      hints: ['check_lvs_director'],
+    },
+  },
   'cannot-ask': {
     'ping is not installed here': {
       ...remote({ ping: noPing }),

@@ -18,6 +18,7 @@ const ping = (answer: Partial<PingReply> | Failure): Pick<RemoteFacts, 'ping'> =
     answer: 'ok' in answer ? answer : success({ ...good, address: rip, ...answer }),
   },
 })
+const onLoopback = { address: rip, interface: 'lo', quiet: true, ordinary: false }
 const noRoute = failure('unreachable', 'this host has no route to it')
 const open = (port: number): TcpAttempt => ({ endpoint: `${rip}:${port}`, bytes: 0, totalMs: 4 })
 const fails = (port: number, kind: FailureKind, text: string): TcpAttempt => ({
@@ -46,6 +47,27 @@ export const remoteScenarios: Scenarios = {
     names: [rip, '443', '8080', '200 OK'],
   },
   '-H: ping alone': { argv, facts: remote(ping({})), state: 'OK', names: [rip, '0.09 ms'] },
+  '-H: the address is a VIP on lo of this host': {
+    argv: [...argv, '-p', '80'],
+    facts: remote({ ...ping({}), ports: [open(80)], own: onLoopback }),
+    state: 'UNKNOWN',
+    rules: ['asked-itself'],
+    names: [rip, 'lo'],
+    hints: [`check_lvs_realserver --vip ${rip} -p 80`],
+  },
+  '-H: the address is a VIP or a second address on eth0 of this host': {
+    argv,
+    facts: remote({ ...ping({}), own: { ...onLoopback, interface: 'eth0', quiet: false } }),
+    state: 'OK',
+    rules: ['asked-itself'],
+    names: [rip, 'eth0'],
+  },
+  '-H: a port is closed at a VIP of this host': {
+    argv,
+    facts: remote({ ...ping({}), ports: [fails(80, 'refused', 'connection refused')], own: onLoopback }),
+    state: 'CRITICAL',
+    rules: ['refused'],
+  },
   '-H: one port is closed': {
     argv,
     facts: remote({ ...ping({}), ports: [open(80), fails(81, 'refused', 'connection refused')] }),

@@ -29,6 +29,17 @@ testScenarios(check, import.meta.dirname, {
   },
 })
 
+test('a real server says that it cannot hear its own ARP answers', async () => {
+  const answered = { rounds: [answeredBy(lvs1)] }
+  const onLoopback = { ...answered, place: success({ ...onEth0, onLoopback: true }) }
+  expect(await judge(check, { facts: factsOf(onLoopback) })).toMatchObject({
+    state: 'OK',
+    unchecked: [{ actions: [{ command: `check_lvs_realserver --vip ${vip}` }] }],
+  })
+  for (const facts of [factsOf(answered), factsOf(onLoopback, { isDirector: true })])
+    expect((await judge(check, { facts })).unchecked).toBeUndefined()
+})
+
 describe('performance data', () => {
   const valuesFor = async (facts: unknown) =>
     metricsOf(await judge(check, { facts })).map(({ label, value }) => `${label}=${value}`)

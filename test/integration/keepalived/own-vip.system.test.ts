@@ -25,6 +25,18 @@ need(...sceneNeeds, 'ping')('a host that has the VIP itself', () => {
         names: [vips[4], on],
       })
     }
+    const toVip = { ...itself, hint: `--vip ${vips[4]} -p 80` }
+    await see('own-vip', r1, 'check_lvs_realserver', [vips[4], '-p', '80', '-n', '1'], toVip)
+    await see('own-vip-without-ping', r1, 'check_lvs_realserver', [vips[4], '-p', '80', '-n', '0'], toVip)
+    await see('own-vip', r1, 'check_lvs_director', [vips[4], '-p', '80'], {
+      ...itself,
+      hint: 'check_lvs_director',
+    })
+    for (const check of ['check_lvs_director', 'check_lvs_realserver'])
+      await see('own-address', r1, check, [hosts.r1[4], '-p', '80'], {
+        state: 'OK',
+        names: ['Host check only'],
+      })
     // Legitimate: the host itself, by its own address or the loopback, and a service without IPVS on the MASTER.
     await see('own-address', d1, 'check_vip_ping', ['-H', hosts.d1[4], '-p', '1'], { state: 'OK' })
     await see('loopback', r1, 'check_vip_service', ['-H', '127.0.0.1', '-u', '/index.html'], { state: 'OK' })

@@ -1,6 +1,6 @@
 import { posix } from 'node:path'
 import type { Deadline } from '../../../probe/deadline.ts'
-import { success } from '../../../probe/outcome.ts'
+import { failure, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import type { BackupComparison, BackupFact, Backups } from './facts.ts'
 
@@ -48,6 +48,8 @@ async function readBackup(
   probes: Probes,
   deadline: Deadline,
 ): Promise<BackupFact> {
+  if (posix.resolve(backup) === path)
+    return { path, backup, answer: failure('malformed', `--backup names ${path} itself`) }
   const about = await probes.describeFile(backup)
   if (!about.ok) return { path, backup, answer: about }
   const content = await probes.readFile(backup, backupLimit)

@@ -1,4 +1,5 @@
 import type { FirstHop } from '../../../probe/host/first-hop.ts'
+import type { OwnAddress } from '../../../probe/host/own-address.ts'
 import type { PingReply } from '../../../probe/net/ping.ts'
 import type { Outcome } from '../../../probe/outcome.ts'
 
@@ -10,4 +11,6 @@ export interface RemoteFacts {
   readonly connection?: Outcome<{ readonly address: string; readonly connectMs: number }>
   /** Where the packets for the director go first. Only if nothing there has answered. */
   readonly firstHop?: FirstHop
+  /** The address looks like a VIP of this host. */
+  readonly own?: OwnAddress
 }

@@ -1,6 +1,7 @@
 import { waitUntilIdle } from '../../../probe/concurrency.ts'
 import { type Deadline, remaining, withinSeconds } from '../../../probe/deadline.ts'
 import { prepareLook } from '../../../probe/host/look-ahead.ts'
+import { findAskedVip } from '../../../probe/host/own-address.ts'
 import type { ConnectionFacts } from '../../../probe/net/connection-facts.ts'
 import { askNrpeVersion } from '../../../probe/net/nrpe.ts'
 import type { TcpReply } from '../../../probe/net/tcp.ts'
@@ -47,8 +48,9 @@ export async function gatherRemote(
   const answers = Promise.all([pinged, options['ping-first'] ? connectUnlessUp() : connect()])
   const look = prepareLook(target, answers, probes, deadline)
   const [ping, tcp] = await answers
-  if (tcp === undefined) return { ping, port }
-  const facts = { ping, port, connection: connectionOf(tcp) }
+  const own = await findAskedVip(ping.ok ? ping.value.address : undefined, probes, deadline)
+  if (tcp === undefined) return { ping, port, own }
+  const facts = { ping, port, own, connection: connectionOf(tcp) }
   const address = ping.ok && ping.value.received === 0 ? (ping.value.address ?? target) : undefined
   const isSilent = !tcp.ok && tcp.connection === undefined && tcp.kind !== 'refused'
   if (address === undefined || !isSilent || remaining(deadline) < looking) return facts

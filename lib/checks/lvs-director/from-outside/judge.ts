@@ -6,14 +6,14 @@ import { hostAt, type Phrase, say } from '../../../core/phrase.ts'
 import { formatNumber } from '../../../core/range.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { type Failure, isPeersFault } from '../../../probe/outcome.ts'
-import { blameOwnHost } from '../../vip-ping/judge-own-host.ts'
+import { blameOwnHost, judgeAskedVip } from '../../vip-ping/judge-own-host.ts'
 import type { DirectorOptions } from '../options.ts'
 import type { RemoteFacts } from './facts.ts'
 import { report } from './rules.ts'
 
 /** The verdict of a host check: any answer shows that the host is up, even a refused connection. */
 export function judgeRemote(facts: RemoteFacts, { hostname = 'the director' }: DirectorOptions): Finding {
-  const finding: Finding = judgeHost(facts, hostname)
+  const finding: Finding = judgeAskedVip(judgeHost(facts, hostname), facts.own, 'check_lvs_director')
   const answersPing = facts.ping.ok ? facts.ping.value.received > 0 : undefined
   const isUnresolved: boolean = [facts.ping, facts.connection].every(
     each => each === undefined || (!each.ok && each.kind === 'unresolved'),

@@ -1,5 +1,6 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
+import { askedItselfAsHost } from '../../vip-ping/rules.ts'
 
 /** What the monitoring host sees of a director, with -H. */
 export const fromOutsideRules = {
@@ -35,6 +36,7 @@ export const fromOutsideRules = {
     when: 'with -H: the host answers ping but not on the TCP port',
     reads: ['ping', 'connections'],
   },
+  'asked-itself': { ...askedItselfAsHost, when: `with -H: ${askedItselfAsHost.when}` },
   'cannot-ask': {
     state: 'UNKNOWN',
     basis: 'risk',

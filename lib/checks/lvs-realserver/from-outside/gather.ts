@@ -1,4 +1,5 @@
 import type { Deadline } from '../../../probe/deadline.ts'
+import { findAskedVip } from '../../../probe/host/own-address.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { chosenFamily } from '../../../runtime/cli/common.ts'
 import { describePackets } from '../../vip-ping/options.ts'
@@ -30,7 +31,9 @@ export async function gatherRemote(
     Promise.all(portsToAsk(options).map(connect)),
     url === undefined ? undefined : getPage(),
   ])
-  return { ping: reply, ports, page }
+  const connection = page?.firstConnection ?? page?.connection ?? ports[0]?.connection
+  const address = reply?.answer.ok ? reply.answer.value.address : connection?.address
+  return { ping: reply, ports, page, own: await findAskedVip(address, probes, deadline) }
 }
 
 /** A page needs a connection as well: its port is not asked twice. */

@@ -3,6 +3,7 @@ import { type Finding, group } from '../../../core/finding.ts'
 import { joinPhrases } from '../../../core/phrase.ts'
 import { joinWords, plural } from '../../../core/text.ts'
 import { judgeTarget } from '../../vip-ping/judge.ts'
+import { judgeAskedVip } from '../../vip-ping/judge-own-host.ts'
 import { judgeHttp } from '../../vip-service/http/judge.ts'
 import { judgeTcp } from '../../vip-service/tcp/judge.ts'
 import type { RemoteFacts } from '../facts.ts'
@@ -12,7 +13,9 @@ import { httpOptionsOf, pingOptionsOf, tcpOptionsOf } from './options.ts'
 export function judgeRemote(facts: RemoteFacts, options: RealServerOptions): Finding {
   const { answer } = facts.ping ?? {}
   const answersPing = answer?.ok ? answer.value.received > 0 : undefined
-  return { ...judgeHost(facts, options), observed: { answersPing } }
+  const ports: string = options.port.map(({ port }) => ` -p ${port}`).join('')
+  const command: string = `check_lvs_realserver --vip ${facts.own?.address}${ports}`
+  return { ...judgeAskedVip(judgeHost(facts, options), facts.own, command), observed: { answersPing } }
 }
 
 function judgeHost(facts: RemoteFacts, options: RealServerOptions): Finding {

@@ -1,5 +1,5 @@
 import type { Rules } from '../../../core/rule.ts'
-import { hostRules } from '../../vip-ping/rules.ts'
+import { askedItselfAsHost, hostRules } from '../../vip-ping/rules.ts'
 import { serverRules } from '../../vip-service/rules.ts'
 
 const shared = { ...hostRules, ...serverRules } as const
@@ -34,6 +34,7 @@ export const remoteRules = {
   content: { ...shared.content, ...ofAnswer },
   malformed: { ...shared.malformed, ...ofAnswer },
   'certificate-untrusted': { ...shared['certificate-untrusted'], ...ofAnswer, breaks: [] },
+  'asked-itself': askedItselfAsHost,
   'own-network': {
     state: 'UNKNOWN',
     basis: 'risk',

@@ -7,6 +7,7 @@ import { shortenKey } from '../../../core/service.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
 import { isWildcard } from '../../../parsers/host/socket.ts'
+import { describeUnmatched } from '../../../runtime/cli/idle.ts'
 import { describePacketFilter } from '../../packet-filter/words.ts'
 import { report as reportConfig } from '../expected/rules.ts'
 import type { LocalFacts } from '../facts.ts'
@@ -60,7 +61,10 @@ export function judgeOnDirector(facts: LocalFacts, options: RealServerOptions): 
   ]
   const extras = { details: [describePacketFilter(firewall), ...describeSkipped(facts.programs ?? [])] }
   const text = describeServices(services) || 'the services of this director'
-  return problems.length === 0 ? state('OK', text, extras) : group(text, problems, extras)
+  const pools = facts.programs?.flatMap(({ pools }) => pools.map(({ name }) => name))
+  const unmatched = options['unused-pool'].filter(name => !pools?.includes(name))
+  const verdict: Finding = problems.length === 0 ? state('OK', text, extras) : group(text, problems, extras)
+  return { ...verdict, notes: describeUnmatched('unused-pool', unmatched, 'pool') }
 }
 
 /** Without the VIP, only keepalived.conf shows whether a port must be open. The sockets of another namespace are hidden. */

@@ -51,6 +51,7 @@ export const recordData: Kind<string> = {
     const isList: boolean = parts.length > 1 && parts.every(each => parseNetwork(each) || each.endsWith('.'))
     return text.trim() === '' || text.includes('\0') || isList ? undefined : text
   },
+  whyNeverTriggers: text => (parseNetwork(text)?.prefix === 0 ? `${text} contains every address` : undefined),
 }
 
 /** `192.0.2.0/24`. An address is a network of its own. */

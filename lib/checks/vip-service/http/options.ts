@@ -5,6 +5,7 @@ import { file, host, integer, port, text } from '../../../runtime/cli/option-typ
 import {
   age,
   credentials,
+  expectedText,
   header,
   httpVersion,
   method,
@@ -110,7 +111,7 @@ export const httpOptions = {
     section: 'Answer',
     main: true,
   }),
-  string: many(text('TEXT', 'welcome'), {
+  string: many(expectedText('welcome'), {
     short: 's',
     help: 'Text that the page must contain.',
     mayBeEmpty: true,
@@ -122,7 +123,7 @@ export const httpOptions = {
     help: 'Text that the page must not contain.',
     section: 'Answer',
   }),
-  'header-string': many(text('TEXT', 'server: nginx'), {
+  'header-string': many(expectedText('server: nginx'), {
     short: 'd',
     help: 'Text that the headers must contain, in upper or lower case.',
     mayBeEmpty: true,

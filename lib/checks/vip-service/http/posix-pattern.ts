@@ -46,3 +46,25 @@ export function compilePattern(
     return undefined
   }
 }
+
+// The next two functions only read the form of an expression, because running it can take exponential time. If in doubt,
+// they return false.
+
+/** True if an expression needs no character of the text: `.*`, `^`, `(ok)?`, `up|`. */
+export function matchesEverything(text: string): boolean {
+  if (text.includes('(?')) return false
+  // x stands for anything that a text must have.
+  let form: string = text.replace(brackets, 'x').replace(/\{0,\d*\}/g, '?')
+  const isOptional = (alternatives: string, rest: RegExp): boolean =>
+    alternatives.split('|').some(each => rest.test(each.replace(/[^*?+][*?][*?+]*/g, '')))
+  for (let before = ''; before !== form; ) {
+    before = form
+    form = form.replace(/\(([^()]*)\)/g, (_, inside: string) => (isOptional(inside, /^$/) ? 'x?' : 'x'))
+  }
+  return text === '^.*$' || isOptional(form, /^[$^]?$/)
+}
+
+/** True if an expression needs a letter or a digit after the end of a line, or before its start: `costs $5`. */
+export function matchesNothing(text: string): boolean {
+  return /^[^(|]*(?:\$\w(?![*?{])|\w\^)[^(|]*$/.test(text.replace(brackets, '.'))
+}

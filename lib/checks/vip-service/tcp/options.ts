@@ -11,6 +11,7 @@ import {
   seconds,
   text,
 } from '../../../runtime/cli/option-types.ts'
+import { expectedText } from '../option-types.ts'
 import { certificateOption, checkThresholds, proxyOptions, serviceOptions, tlsOptions } from '../options.ts'
 
 /** The options of `check_vip_service --tcp`. They have the letters and names of check_tcp. */
@@ -65,7 +66,7 @@ export const tcpOptions = {
     section: 'Conversation',
     main: true,
   }),
-  expect: many(text('TEXT', '220'), {
+  expect: many(expectedText('220'), {
     short: 'e',
     help: 'Text that the answer must contain. If there are several, one is enough unless -A is given.',
     mayBeEmpty: true,

@@ -30,6 +30,7 @@ export const hexPattern: Kind<string> = {
   expected: 'up to 1000 bytes with two hexadecimal digits each, or x for any digit, such as 70xx6e67',
   example: '70xx6e67',
   parse: text => readHex(text, /^[\da-fx]+$/, 1_000),
+  whyNeverTriggers: digits => (digits === 'xx' ? 'every byte matches it' : undefined),
 }
 
 /** A datagram can be empty. */

@@ -1,6 +1,7 @@
 import type { Given } from '../../../runtime/cli/common.ts'
 import { flag, many, single, withDefault } from '../../../runtime/cli/option.ts'
-import { choice, port, range, text } from '../../../runtime/cli/option-types.ts'
+import { choice, port, range } from '../../../runtime/cli/option-types.ts'
+import { expectedText } from '../option-types.ts'
 import { checkThresholds, serviceOptions, withoutTls } from '../options.ts'
 import { tcpOptions, vipOf } from '../tcp/options.ts'
 import { datagramText, hexBytes, hexPattern, mostDatagramBytes } from './option-types.ts'
@@ -20,7 +21,7 @@ export const udpOptions = {
   }),
   'send-hex': single(hexBytes, { help: 'Bytes to send, in hexadecimal.', section }),
   escape: flag({ short: 'E', help: 'Interpret \\n, \\r, \\t and \\\\ in -s.', section }),
-  expect: many(text('TEXT', 'pong'), {
+  expect: many(expectedText('pong'), {
     short: 'e',
     help: 'Text that the answer must contain. If there are several, one is enough unless -A is given. Without an expectation, any answer counts.',
     mayBeEmpty: true,
@@ -32,7 +33,10 @@ export const udpOptions = {
     help: 'Bytes that the answer must contain, in hexadecimal. An x stands for any digit.',
     section,
   }),
-  size: single(range('bytes', '48:68'), { help: 'Length of the answer in bytes, such as 48:68.', section }),
+  size: single(range('bytes', '48:68', 65_527), {
+    help: 'Length of the answer in bytes, such as 48:68.',
+    section,
+  }),
   'no-reply-needed': flag({
     help: 'The service never answers, as with syslog. The check sends one datagram, and waits one second for a refusal.',
     section,

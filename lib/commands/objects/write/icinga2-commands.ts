@@ -9,6 +9,7 @@ import {
   runFolder,
   unreachableOutput,
 } from '../../serve/options.ts'
+import { describeCommand } from './command-comment.ts'
 import { icingaCommandName, icingaValueVariable, icingaVariable, ownCommandName } from './command-names.ts'
 import { icingaString, macroFree } from './escape.ts'
 import { catchUpLines } from './icinga2-zone.ts'
@@ -56,7 +57,7 @@ function renderCommand(check: Check, mode: AnyMode, nameOf: (name: string) => st
   // Only these checks look at the address of their host. The others look at the machine that they run on.
   const address = check.name.startsWith('check_vip_') ? addressOption(mode.options) : undefined
   return [
-    `// ${mode.summary ?? check.summary}.`,
+    ...describeCommand(check, mode, address !== undefined).map(line => `// ${line}.`),
     `object CheckCommand ${icingaString(nameOf(icingaCommandName(check, mode.flag)))} {`,
     `  import ${icingaString(nameOf(serveTemplate))}`,
     ...(address === undefined ? [] : ['  import "ipv4-or-ipv6"']),

@@ -1,5 +1,6 @@
 import type { AnyMode, Check } from '../../../runtime/check.ts'
 import type { Table } from '../../../runtime/cli/option.ts'
+import { describeCommand } from './command-comment.ts'
 import { nagiosCommandName } from './command-names.ts'
 
 /**
@@ -36,7 +37,7 @@ function renderCommand(check: Check, mode: AnyMode, nameOf: (name: string) => st
     ...(address === undefined ? [] : [`-${mode.options[address]?.short}`, "'$HOSTADDRESS$'"]),
     '$ARG1$',
   ]
-  return `# ${mode.summary ?? check.summary}
+  return `# ${describeCommand(check, mode, address !== undefined).join('\n# ')}
 define command {
     command_name    ${nameOf(nagiosCommandName(check, mode.flag))}
     command_line    ${words.join(' ')}

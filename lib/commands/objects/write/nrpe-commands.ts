@@ -1,5 +1,6 @@
 import { type Call, wordsOf } from '../../../cluster/site/options/call.ts'
 import type { Check } from '../../../runtime/check.ts'
+import { loadLimit } from './command-comment.ts'
 import { aboutPluginFolder, nrpeCall } from './nrpe-call.ts'
 
 const config = '/etc/keepalived/keepalived.conf'
@@ -39,7 +40,8 @@ export function renderNrpeCommands(checks: readonly Check[]): string {
       .filter(({ name }) => name === call.check)
       .map(check => {
         const words = [check.name, ...wordsOf(call, check)]
-        return `# ${check.summary}\ncommand[${check.name}]=${nrpeCall(words)}\n`
+        const limit: string = check.name === 'check_lvs_realserver' ? `# ${loadLimit}\n` : ''
+        return `# ${check.summary}\n${limit}command[${check.name}]=${nrpeCall(words)}\n`
       })
   const single = Object.entries(agents).map(
     ([title, calls]) => `# ${title}\n\n${calls.flatMap(renderCall).join('')}`,

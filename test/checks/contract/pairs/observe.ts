@@ -40,7 +40,7 @@ const repetitions = /^note: .*\n|,"notes":\[.*?"\]|(?<==[\w.%]+);[^ "\n]*|,"(?:w
 
 const waiting = Symbol()
 
-async function skipPauses<T>(running: Promise<T>): Promise<T> {
+export async function skipPauses<T>(running: Promise<T>): Promise<T> {
   for (;;) {
     const result = await Promise.race([running, new Promise<typeof waiting>(go => setImmediate(go, waiting))])
     if (result !== waiting) return result

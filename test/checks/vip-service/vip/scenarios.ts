@@ -32,6 +32,10 @@ const connections: Scenarios = {
     argv: ['--failed-warning', '10', '--failed-critical', '30'],
     names: ['10 %'],
   }),
+  'no threshold accepts that all connections fail': connect([refused, refused], 'CRITICAL', {
+    argv: ['--failed-warning', '100', '--failed-critical', '100'],
+    rules: ['connections-failed'],
+  }),
   'different problems, the most frequent first': connect([missing, refused, refused, page()], 'CRITICAL', {
     rules: ['connections-failed'],
     names: ['2 x connection refused, 1 x 404 Not Found'],

@@ -97,7 +97,7 @@ export function showThisHost(facts: ConflictFacts): Phrase {
   return name === undefined ? thisHost : placeholder('host', `this host (${clean(name)})`)
 }
 
-function nameOfThisHost({ hosts }: ConflictFacts): string | undefined {
+export function nameOfThisHost({ hosts }: ConflictFacts): string | undefined {
   return hosts.find(({ role, isThisHost }) => role === 'director' && isThisHost)?.name
 }
 

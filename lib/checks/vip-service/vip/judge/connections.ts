@@ -129,8 +129,10 @@ export function judgeShare(
       : `${describeFailures(vip, tried)}: ${percent} %`
   const measured = measure(text, share)
   const worstFailure = worst([...failed.map(each => each.finding.state), 'OK'])
+  // No threshold makes it OK that all connections fail.
+  const isBlind: boolean = percent === 100 && measured.state === 'OK'
   return report('connections-failed', measured.text, {
-    state: severity(worstFailure) > severity(measured.state) ? worstFailure : measured.state,
+    state: isBlind || severity(worstFailure) > severity(measured.state) ? worstFailure : measured.state,
     about,
     ...sumUp(tried),
     actions,
