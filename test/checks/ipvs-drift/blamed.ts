@@ -40,8 +40,8 @@ function kept(globals: string, answer: NonNullable<Host['answers']>[string]): Sc
   const servers = ['192.0.2.11 80', '192.0.2.12 80'].map(place => real(place, ...get(health, [], 'SSL_GET')))
   const config =
     globals +
-    ['192.0.2.10 80', '192.0.2.10 81'].map((place, at) => virtual(place, servers[at] ?? '')).join('')
-  const stdout = kernel(`-t ${vip} -s rr`, first) + kernel('-t 192.0.2.10:81 -s rr', second)
+    ['192.0.2.10 80', '192.0.2.20 80'].map((place, at) => virtual(place, servers[at] ?? '')).join('')
+  const stdout = kernel(`-t ${vip} -s rr`, first) + kernel('-t 192.0.2.20:80 -s rr', second)
   const [commands, answers] = [{ 'ipvsadm -Sn': { stdout } }, { [first]: answer, [second]: page(200) }]
   const host = onHost({ config, files: { '/proc/net/ip_vs': titles }, commands, answers }, '--ipvsadm')
   return { ...host, state: 'OK' }
