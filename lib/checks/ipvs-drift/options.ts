@@ -56,7 +56,7 @@ function serverCount(example: string): Kind<Range> {
 function serverShare(example: string): Kind<Range> {
   return {
     ...percentRange(example),
-    expected: `a lower limit in percent such as ${example}`,
+    expected: `a lower limit in percent (${example})`,
     parse: text => {
       const share: Range | undefined = parseRange(text)
       if (share === undefined || alerts(share, 0.1)) return share

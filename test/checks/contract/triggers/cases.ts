@@ -136,7 +136,7 @@ export const casesByMode: Readonly<Record<string, readonly [call: string, CasesB
       },
       ignore: {
         never: ['192.0.2.99', '198.51.100.0/24'],
-        triggers: [],
+        triggers: ['192.0.2.11 --table /saved'],
         refused: ['0.0.0.0/0'],
         needsRun: true,
       },
