@@ -1,5 +1,6 @@
 import { judgePing } from '../lib/checks/vip-ping/judge.ts'
 import { pingIdle, pingOptions, validatePing } from '../lib/checks/vip-ping/options.ts'
+import { planFor } from '../lib/checks/vip-ping/plan.ts'
 import { pingRules } from '../lib/checks/vip-ping/rules.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
 import { mainOf } from '../lib/runtime/main.ts'
@@ -37,6 +38,7 @@ export const check: Check = {
         },
       ],
       validate: validatePing,
+      neededSeconds: options => planFor(options, options.hostname.length).needed,
       idle: pingIdle,
       isLight: ({ config }) => config === undefined,
       gather: async (...given) => (await import('../lib/checks/vip-ping/gather.ts')).gatherPing(...given),

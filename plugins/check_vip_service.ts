@@ -44,6 +44,8 @@ export const check: Check = {
         },
       ],
       validate: validateHttp,
+      neededSeconds: ({ critical }) =>
+        critical && Number.isFinite(critical.end) ? Math.floor(critical.end) + 1 : 0,
       idle: httpIdle,
       listRules: () => rulesOfModes.http,
       describeImplied: describeImpliedHttp,

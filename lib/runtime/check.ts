@@ -34,6 +34,8 @@ export interface Mode<T extends Table, Facts> {
   readonly examples: readonly Example[]
   /** The problem if options contradict each other, as a sentence. */
   validate?(options: Given<T>): string | undefined
+  /** The time that these options need, in seconds. If it exceeds the default of -t, it replaces that default. */
+  neededSeconds?(options: Given<T>): number
   /** The calls in which an option has no effect. */
   readonly idle?: readonly Idle<Given<T>>[]
   /** With -H, the mode only asks that host from outside. This clause says what it leaves out, and how to check that. */
@@ -41,7 +43,7 @@ export interface Mode<T extends Table, Facts> {
   /** The rules that this call can report, if the check has others too. `--state` gets a note for those. */
   listRules?(options: Given<T>): Rules
   /** Notes about options whose meaning differs between releases. Each shows how to make the call explicit. */
-  describeImplied?(options: Given<T>): readonly string[]
+  describeImplied?(options: Given<T>, argv: readonly string[]): readonly string[]
   /** True if this call mostly waits for the network. `lvs-checks serve` gives all other calls a thread of their own. */
   isLight?(options: Given<T>): boolean
   /** True if this call gets its turn in `lvs-checks serve` before the others that wait. */

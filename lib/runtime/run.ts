@@ -116,7 +116,7 @@ export function readCall(check: Check, argv: readonly string[]): Call | Refused 
       if (asksFor(table, argv, 'version')) return showVersion(check)
       return unknown(check, elsewhere(check, mode, argv) ?? parsed.problem)
     }
-    const values = parsed.values as Call['values']
+    const values = extendTimeout({ check, mode, argv, values: parsed.values as Call['values'] })
     if (values.help !== undefined) return showHelp(check, mode, argv)
     if (values.version) return showVersion(check)
     const problem =
@@ -128,6 +128,17 @@ export function readCall(check: Check, argv: readonly string[]): Call | Refused 
   } catch (error) {
     return unknown(check, describeBug(check, error))
   }
+}
+
+/** Nagios and Icinga kill a check after 60 s, and its output is lost. */
+const maxImpliedSeconds = 50
+
+/** Without -t, a call gets the time that its other options need, as in check_http and check_ping. */
+function extendTimeout(call: Call): Call['values'] {
+  const { mode, values } = call
+  const timeout: number = Math.min(maxImpliedSeconds, mode.neededSeconds?.(values) ?? 0)
+  const isKept: boolean = timeout <= values.timeout || listGiven(call).some(({ name }) => name === 'timeout')
+  return isKept ? values : { ...values, timeout }
 }
 
 export function runCall(call: Call, signal: Signal, surroundings: Surroundings): Promise<Result> {
@@ -401,7 +412,7 @@ export function describeCall(call: Call): string[] {
       foreign.map(({ rule }) => rule),
       'rule that this call can report',
     ),
-    ...(mode.describeImplied?.(values) ?? []),
+    ...(mode.describeImplied?.(values, call.argv) ?? []),
   ]
 }
 

@@ -1,6 +1,7 @@
 import type { Peer } from '../../test/integration/other-plugins/case.ts'
 import { cases } from '../../test/integration/other-plugins/cases.ts'
 import { type Difference, differences, type Row } from '../../test/integration/other-plugins/differences.ts'
+import { newerOptions } from '../../test/integration/other-plugins/newer-options.ts'
 import { escapeCell } from './cell.ts'
 
 const sections: readonly (readonly [title: string, ...peers: readonly Peer[]])[] = [
@@ -36,6 +37,20 @@ Each check ignores an empty word, which \`'$ARG1$'\` leaves if the service has n
 A quoted \`'$ARG1$'\` can contain one option with its value, such as \`-p 8080\`. For several options, remove the quotes from the command.
 `
 
+const otherDifferences = `## Other differences
+
+| option | the other plugin | our check |
+|---|---|---|
+| \`--sni\` of check_http | sends the name only with this option | always sends the name |
+| \`-a\`, \`-b\` and \`-k\` of check_http | sends them after each redirect | sends them to no other host |
+| \`-l\` of check_http | has no effect after \`-r\` or \`-R\` | has its effect in any order |
+| \`-E\` of check_http | also prints \`time_headers\` | counts that time in \`time_firstbyte\` |
+| \`-L\` | prints HTML | prints no HTML |
+| \`-r\` of check_tcp | also sets the state for an unreachable host | sets it only for a refusal. Add \`--state unreachable=STATE\`. |
+| \`-e\` of check_tcp, without \`-m\` | reads without a limit | reads 64 KiB, and is UNKNOWN if the text is not in them |
+| \`-p\` of check_ping | sends one packet a second | sends five a second, unless \`-i\` is given |
+`
+
 /** docs/reference/peers.md: where our check has another exit code than the plugin it replaces, and why. */
 export function renderPeersPage(): string {
   const calls = cases.flatMap(each => each.peers).length
@@ -47,9 +62,11 @@ export function renderPeersPage(): string {
     '',
     'check_vip_service has the options of check_http and check_curl, and with `--tcp` those of check_tcp.',
     'check_vip_ping has the options of check_icmp and check_ping.',
+    'The old spellings `-wt`, `-ct`, `-to`, `-hn` and `-nohtml` work too.',
     'Both read the [INI files](../services.md#options-in-a-file) of these plugins.',
     `The tests compare ${calls} calls on the same servers: ${calls - differing} of them have the same exit code.`,
-    `This page lists the other ${differing} with the reason. Most of them are wrong calls.`,
+    `This page lists the other ${differing} with the reason. Many of them are wrong calls.`,
+    'The calls contain each option of check_http, check_curl, check_tcp and check_ping.',
     '',
     'An option that our check accepts has its effect. If it cannot have one, the check refuses the call where the result would',
     'mislead. Otherwise the output ends with a line such as `note: --no-verify has no effect without TLS: use -S`.',
@@ -63,6 +80,14 @@ export function renderPeersPage(): string {
       '',
       ...differences.filter(each => isAbout(each, peers)).flatMap(renderDifference),
     ]),
+    otherDifferences,
+    '## Options of later versions',
+    '',
+    'monitoring-plugins 3.0.3 also has these options. Our checks reject them.',
+    '',
+    '| option | use instead |',
+    '|---|---|',
+    ...newerOptions.map(([peer, option, instead]) => `| ${peer} \`${option}\` | ${instead} |`),
   ]
   return `${lines.join('\n').trimEnd()}\n`
 }

@@ -18,15 +18,17 @@ const longestRta = 3_600_000
 export const usualLimits = { warning: { rta: 200, loss: 40 }, critical: { rta: 500, loss: 80 } } as const
 
 /**
- * `RTA,PL%` as in check_ping. The time is in ms unless it ends in `us` or `s`. As in check_icmp, `100` and `20%` keep the
- * other default. A loss above 100 % is never reached.
+ * `RTA,PL%` or `RTA:PL%` as in check_ping. The time is in ms unless it ends in `us` or `s`. As in check_icmp, `100` and `20%` keep the
+ * other default, or the part of an earlier value. A loss above 100 % is never reached.
  */
 export function limits(usual: PingLimits): Kind<PingLimits> {
   return {
     placeholder: 'RTA,PL%',
     expected: 'a round trip time and a packet loss, both above 0, such as 200,40% or 100ms,20% or 0.1s,20%',
     example: '100,20%',
-    parse: text => {
+    update: (text, earlier) => limits(earlier).parse(text),
+    parse: written => {
+      const text: string = written.replace(':', ',')
       const pair = text.includes(',')
         ? text
         : text.endsWith('%')
@@ -40,6 +42,17 @@ export function limits(usual: PingLimits): Kind<PingLimits> {
     },
     whyNeverTriggers: ({ loss }) =>
       loss > 100 ? 'the packet loss is at most 100 %, so only the time counts' : undefined,
+  }
+}
+
+/** The oldest syntax of check_ping: `HOST 20 60 100 500 [PACKETS]` means `-w 100,20% -c 500,60%`. */
+export function readPlainThresholds(numbers: readonly string[]): Record<string, string> | undefined {
+  const [warningLoss, criticalLoss, warningRta, criticalRta, packets, surplus] = numbers
+  if (criticalRta === undefined || surplus !== undefined) return undefined
+  return {
+    warning: `${warningRta},${warningLoss}%`,
+    critical: `${criticalRta},${criticalLoss}%`,
+    ...(packets && { packets }),
   }
 }
 

@@ -11,6 +11,7 @@ import {
   interval,
   limits,
   longestPause,
+  readPlainThresholds,
   sizeOrSource,
   source,
   usualLimits,
@@ -24,6 +25,7 @@ export const pingOptions = {
   hostname: many(host, {
     short: 'H',
     help: 'Name or address of a VIP. -H can be omitted. Repeatable.',
+    readNumbers: readPlainThresholds,
     section: 'Target',
     main: true,
   }),
@@ -106,6 +108,11 @@ export const pingOptions = {
     help: 'For compatibility with check_ping. The output contains no HTML: use notes_url for a link.',
     section: 'Output',
     since: '0.10.0',
+  }),
+  nohtml: flag({
+    help: 'For compatibility with check_ping, as is -n without a number.',
+    section: 'Output',
+    since: '0.14.0',
   }),
 } as const
 

@@ -4,7 +4,14 @@ import type { HttpGiven } from './http/options.ts'
 import { asksForPage, portOf, type TlsChoice, usesTls } from './http/request.ts'
 import type { TcpGiven } from './tcp/options.ts'
 
-export function describeImpliedHttp(options: HttpGiven): string[] {
+export function describeImpliedHttp(options: HttpGiven, argv: readonly string[]): string[] {
+  const notes: string[] = describeImpliedCheck(options)
+  return argv.some(word => /^--ereg(?:=|$)/.test(word))
+    ? [...notes, '--ereg abbreviates --eregi here, and ignores case. Use -r for --ereg of check_http']
+    : notes
+}
+
+function describeImpliedCheck(options: HttpGiven): string[] {
   const option: string | undefined = findImplyingTls(options)
   const way: string = (options.port ?? options.hostname?.port) ? 'remove it' : 'use -p 80'
   if (option !== undefined)

@@ -120,12 +120,17 @@ export const postData: Kind<string> = {
   parse: text => (text.includes('\0') ? undefined : text),
 }
 
-const meanings = choice('ok', 'warning', 'critical', 'follow', 'sticky', 'stickyport')
+const meanings = choice('ok', 'warning', 'critical', 'unknown', 'follow', 'sticky', 'stickyport')
 
 /** What to do with a redirect. For check_curl, `curl` means that libcurl follows it. */
 export const redirectMeaning: typeof meanings = {
   ...meanings,
   parse: text => (text === 'curl' ? 'follow' : meanings.parse(text)),
+}
+
+/** A state for -r and -M. check_tcp reads only the beginning of the word, so `warning` works too. */
+export function stateWord<T extends string>(...words: readonly T[]): Kind<T> {
+  return { ...choice(...words), parse: text => words.find(word => text.startsWith(word)) }
 }
 
 const httpVersions = choice('1.1', '1.0', '2')
@@ -157,7 +162,8 @@ export const method: Kind<string> = {
   example: 'HEAD',
   // CONNECT would open a tunnel: there is no answer to judge.
   parse: text =>
-    /^[A-Za-z-]{1,20}$/.test(text) && text.toUpperCase() !== 'CONNECT' ? text.toUpperCase() : undefined,
+    /^[\w-]{1,20}$/.test(text) && text.toUpperCase() !== 'CONNECT' ? text.toUpperCase() : undefined,
+  advise: text => (/^CONNECT/i.test(text) ? 'to test a proxy, use -u http://HOST/' : undefined),
 }
 
 /** Comma-separated texts: the status line must contain one of them. */
@@ -177,19 +183,19 @@ export const statusTexts: Kind<readonly string[]> = {
   },
 }
 
-/** `MIN` or `MIN:MAX` bytes, as in check_http. */
+/** `MIN` or `MIN:MAX` bytes, as in check_http. A MAX of 0 is none, but `0:0` demands an empty page. */
 export const pageSize: Kind<Range> = {
   placeholder: 'MIN[:MAX]',
   expected: 'bytes such as 1000 (at least) or 1000:50000',
   example: '1000:50000',
   parse: text => {
-    const [, least, most = ''] = /^(\d{1,12})(?::(\d{1,12}))?$/.exec(text) ?? []
+    const [, least, most = ''] = /^(\d{1,12})(?:(?<!^0):0|:(\d{1,12}))?$/.exec(text) ?? []
     return least === undefined ? undefined : parseRange(`${least}:${most}`)
   },
-  whyNeverTriggers: (value, options) => whyRangeNeverTriggers(value, Number(options['max-body'])),
+  whyNeverTriggers: value => whyRangeNeverTriggers(value),
 }
 
-const ageUnits: Readonly<Record<string, number>> = { '': 1, m: 60, h: 3600, d: 86_400 }
+const ageUnits: Readonly<Record<string, number>> = { m: 60, h: 3600, d: 86_400 }
 
 /** An age in seconds, or in minutes, hours or days with `m`, `h`, `d`. */
 export const age: Kind<number> = {
@@ -197,7 +203,7 @@ export const age: Kind<number> = {
   expected: 'an age such as 600, 10m, 10h or 10d',
   example: '10d',
   parse: text => {
-    const [, digits, unit = ''] = /^(\d{1,9})([mhd]?)$/.exec(text) ?? []
+    const [, digits, unit = ''] = /^(\d{1,9})([smhd]?)$/.exec(text) ?? []
     return digits === undefined ? undefined : Number(digits) * (ageUnits[unit] ?? 1)
   },
 }

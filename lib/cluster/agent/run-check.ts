@@ -4,6 +4,7 @@ import { type Deadline, remaining } from '../../probe/deadline.ts'
 import { isStarved, overload } from '../../probe/overload.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { Check } from '../../runtime/check.ts'
+import { commonOptions } from '../../runtime/cli/common.ts'
 import { graceMs } from '../../runtime/clock.ts'
 import {
   describeBug,
@@ -100,8 +101,10 @@ export async function runCheck(
       ? notChecked(name, target, `${late}: ${overload.text}`, 'timeout', overload.hint)
       : notChecked(name, target, `${late} within ${deadline.seconds} s`, 'timeout', [fix('Use a larger -t')])
   }
-  const values = { ...call.values, timeout: Math.min(call.values.timeout, left) }
   const isHurried = !listGiven(call).some(option => option.name === 'timeout')
+  // Only -t extends the time here: one hanging service must not delay the result for the whole cluster.
+  const timeout = isHurried && call.mode.neededSeconds ? commonOptions.timeout.fallback : call.values.timeout
+  const values = { ...call.values, timeout: Math.min(timeout, left) }
   using _ = context.progress?.waitFor(subject)
   try {
     const {

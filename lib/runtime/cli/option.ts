@@ -10,6 +10,8 @@ export interface Kind<T> {
   /** A value that parses, for generated command lines and their tests. */
   readonly example: string
   parse(text: string): T | undefined
+  /** Reads a later value of the option, if that may replace only a part of the earlier one. */
+  update?(text: string, earlier: T): T | undefined
   /** What to write instead of a text that people often try. */
   advise?(text: string): string | undefined
   /** For a threshold or a pattern: why this value can never trigger in a call with these options. The output then has a note. */
@@ -36,6 +38,8 @@ interface Described {
   readonly claimsEmptyWord?: true
   /** A value that only repeats this other option gives way to a second one: `-H VIP -I VIP -H NAME`. */
   readonly mayRepeat?: string
+  /** For the option that takes plain words: the other options that plain numbers stand for, with their values. */
+  readNumbers?(numbers: readonly string[]): Readonly<Record<string, string>> | undefined
   /** Why a file of --extra-opts must not contain it. */
   readonly notInFile?: string
   /** The release that has added it to a released table. It then takes no abbreviation away from an older option. */

@@ -26,6 +26,16 @@ class Mistake extends Error {}
 /** An empty word that is not the value of an option. `'$ARG1$'` leaves one if the service sets no argument. */
 const emptyWord: GivenOption = { name: '', typed: '', value: '' }
 
+/** Old spellings that check_http, check_tcp and check_ping still accept, and the options that they mean. */
+const oldSpellings: ReadonlyMap<string, string> = new Map([
+  ['-to', 'timeout'],
+  ['-wt', 'warning'],
+  ['-ct', 'critical'],
+  ['-hn', 'hostname'],
+  ['-nohtml', 'nohtml'],
+  ['-n', 'nohtml'],
+])
+
 /**
  * Parses the words after the program name. Accepted as getopt_long does: `-w 5`, `-w5`, `-vv`, `--warning 5`,
  * `--warning=5`, and any prefix of a long name that fits one option only, or only one of the oldest. A value may begin with `-`.
@@ -79,13 +89,26 @@ function scan(table: Table, argv: readonly string[], positional: string | undefi
   const words = [...argv]
   for (let word = words.shift(); word !== undefined; word = words.shift()) {
     if (!word.startsWith('-') && resemblesOption(table, word)) refusePasted(word)
-    if (word === '--') {
+    // With a number, -n is the option of check_icmp.
+    const old = word === '-n' && /^-?\d+$/.test(words[0] ?? '') ? undefined : oldSpellings.get(word)
+    if (old !== undefined && Object.hasOwn(table, old)) given.push(take(table, old, word, undefined, words))
+    else if (word === '--') {
       for (const rest of words.splice(0)) given.push(asPositional(rest, positional))
     } else if (word.startsWith('--')) given.push(scanLong(table, word, words))
     else if (word.startsWith('-') && word.length > 1) given.push(...scanShort(table, word, words))
     else given.push(asPositional(word, positional))
   }
-  return given
+  return resolveNumbers(table, given, positional)
+}
+
+/** Replaces plain numbers with the options that they stand for. These come first, so that a written option wins. */
+function resolveNumbers(table: Table, given: GivenOption[], positional: string = ''): GivenOption[] {
+  const isNumber = ({ typed, value = '' }: GivenOption): boolean =>
+    typed === `--${positional}` && /^\d+\.?\d*$/.test(value)
+  const meant = table[positional]?.readNumbers?.(given.filter(isNumber).map(({ value = '' }) => value))
+  if (meant === undefined) return given
+  const options = Object.entries(meant).map(([name, value]) => ({ name, typed: `--${name}`, value }))
+  return [...options, ...given.filter(each => !isNumber(each))]
 }
 
 /** True if a word would be an option with ASCII characters. Word processors and web pages replace `-` and `--`. */
@@ -302,7 +325,8 @@ function readValue(option: Option, texts: readonly string[], typed: string, uses
     const shown = option.secret === true ? '' : ` (${texts.map(each => quote(each, 30)).join(', ')})`
     throw new Mistake(`${typed} is used ${texts.length} times${shown}, expected once`)
   }
-  if (texts.length > 0) return texts.map(text => readText(option, text, typed)).at(-1)
+  if (texts.length > 0)
+    return texts.reduce<unknown>((earlier, text) => readText(option, text, typed, earlier), undefined)
   return option.type === 'single' ? option.fallback : uses > 0 || undefined
 }
 
@@ -319,8 +343,9 @@ function splitList({ kind }: Many<unknown>, text: string): readonly string[] {
   return isList ? [first, ...others].filter(Boolean) : [text]
 }
 
-function readText(option: WithValue, text: string, typed: string): unknown {
-  const value = option.kind.parse(text)
+function readText(option: WithValue, text: string, typed: string, earlier?: unknown): unknown {
+  const { kind } = option
+  const value = earlier !== undefined && kind.update ? kind.update(text, earlier) : kind.parse(text)
   if (value !== undefined) return value
   const shown = option.secret === true ? 'the value' : quote(hidePassword(text))
   const cause = blameLookalike(text, plain => isValid(option, plain), option.secret)

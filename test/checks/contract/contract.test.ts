@@ -166,7 +166,8 @@ describe.each(variants)('$title', ({ check, mode, table, choice }) => {
     '$typed without a value',
     async ({ typed, option }) => {
       expect((await refuse(typed)).sentence).toContain(`${typed} needs a value: `)
-      if (option.short !== undefined) {
+      // Without a number, -n is --nohtml of check_ping.
+      if (option.short !== undefined && typed !== '--number') {
         expect((await refuse(`-${option.short}`)).sentence).toContain(`-${option.short} needs a value: `)
       }
     },

@@ -5,7 +5,7 @@ import type { PingRequest } from '../../../lib/probe/net/ping.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
 import { parseOptions } from '../../../lib/runtime/cli/parse.ts'
-import { run } from '../../../lib/runtime/run.ts'
+import { readCall, run } from '../../../lib/runtime/run.ts'
 import { check } from '../../../plugins/check_vip_ping.ts'
 import { parseOutput } from '../../support/output.ts'
 import { deafProbes, probesThatAnswer } from '../../support/probes.ts'
@@ -42,8 +42,9 @@ describe('command line', () => {
     [['-4', '2001:db8::10'], /2001:db8::10 is not an IPv4 address/],
     [['-6', vip], /192\.0\.2\.10 is not an IPv6 address/],
     [['-H', vip, '-t', '2'], /^-t: 2 s .* -t 3 /],
-    [['-H', vip, '-p', '100'], /100 packets .*-i 0\.2.* -t 22 /],
-    [['-H', vip, '-c', '20s,80%'], /^-t: 10 s .*20000 ms.* -t 22 /],
+    [['-H', vip, '-p', '300'], /300 packets .*-i 0\.2.* -t 62 /],
+    [['-H', vip, '-c', '20s,80%', '-t', '10'], /^-t: 10 s .*20000 ms.* -t 22 /],
+    [[vip, '20', '60', '100'], /'20' is not a host name/],
     [['-H', vip, '-m', '2'], /^-m 2 requires at least 2 targets/],
     [['-H', vip, '-s', '99', '-b', '99'], /-s BYTES and -b/],
     [['-H', vip, '-s', 'eth0', '--source', 'eth1'], /-s ADDRESS and --source/],
@@ -53,9 +54,21 @@ describe('command line', () => {
     expect(await complaint(...argv)).toMatch(expected)
   })
 
+  const thresholds = { warning: { rta: 100, loss: 20 }, critical: { rta: 400, loss: 60 } }
+  test.each([
+    ['20 60 100 400 3', { ...thresholds, hostname: [vip], packets: 3 }],
+    ['-w 100:20% -c 400:60%', thresholds],
+    ['-w 100 -w 20% -c 60% -c 400', thresholds],
+    ['-n -to 5', { nohtml: true, number: undefined, timeout: 5 }],
+    ['-n 3', { nohtml: false, number: 3 }],
+    ['-p 100', { timeout: 22 }],
+  ])('%s, as in check_ping', (words, values) => {
+    expect(readCall(check, [vip, ...words.split(' ')])).toMatchObject({ values })
+  })
+
   test('many targets need a longer deadline', async () => {
     const targets = Array.from({ length: 500 }, (_, at) => `vip${at}.example.com`)
-    expect(await complaint(...targets)).toMatch(/500 targets .* -t 21 /)
+    expect(await complaint('-t', '10', ...targets)).toMatch(/500 targets .* -t 21 /)
   })
 })
 

@@ -1,8 +1,11 @@
 import { afterAll, expect, test } from 'vitest'
 import { portOf, usesTls } from '../../../lib/checks/vip-service/http/request.ts'
 import { describeImpliedHttp } from '../../../lib/checks/vip-service/implied.ts'
+import { readCall } from '../../../lib/runtime/run.ts'
+import { check } from '../../../plugins/check_vip_service.ts'
 import { makeCertificates } from '../../support/certificates.ts'
 import { startSite } from '../../support/http-server.ts'
+import { startTcp } from '../../support/tcp-server.ts'
 import { httpGiven, startVipService, tcpGiven } from '../../support/vip-service.ts'
 
 const certificates = makeCertificates()
@@ -51,6 +54,9 @@ test.each([
 
 test.each([
   ['x -J a -K b', 443, true],
+  ['x -J a -K b -p 8443', 8443, true],
+  ['x -J a -K b -p 8080', 8080, false],
+  ['x --ca-cert a -p 8443', 8443, false],
   ['x --ca-cert a -p 443', 443, true],
   ['x --server-name y', 443, true],
   ['x --ca-cert a -p 80', 80, false],
@@ -68,15 +74,40 @@ test.each([
   ],
   ['x:443 --server-name y', '--server-name turns on TLS, on port 443. Use -S to confirm that, or remove it'],
   ['x -C 30 -u /login', 'judges the page too'],
+  ['x --ereg=a', 'ignores case'],
+  ['x --eregi=a', undefined],
   ['x --ca-cert a -S', undefined],
   ['https://x/ --ca-cert a', undefined],
   ['x --ca-cert a -p 80', undefined],
   ['x -C 30 --ca-cert a', undefined],
   ['x -C 30 -u /login --continue-after-certificate', undefined],
 ])('%s has the note %j', (words, note) => {
-  expect(describeImpliedHttp(httpGiven(...words.split(' ')))).toEqual(
+  expect(describeImpliedHttp(httpGiven(...words.split(' ')), words.split(' '))).toEqual(
     note ? [expect.stringContaining(note)] : [],
   )
+})
+
+test.each([
+  ['-c 9', 10],
+  ['-c 20.5', 21],
+  ['-c 600', 50],
+  ['-c 20:', 10],
+  ['-c 20 -t 10', 10],
+  ['-c 20 -to 5', 5],
+  ['-c 20 --tcp', 10],
+])('%s has a timeout of %d s', (words, timeout) => {
+  expect(readCall(check, ['x:80', ...words.split(' ')])).toMatchObject({ values: { timeout } })
+})
+
+test.each([
+  ['-q QUIT', 'QUIT\r\n'],
+  ['-q QUIT\n', 'QUIT\n'],
+  ['-E -q QUIT', 'QUIT'],
+])('%j sends %j', async (words, expected) => {
+  const { promise: received, resolve } = Promise.withResolvers<string>()
+  await using server = await startTcp(socket => socket.once('data', part => resolve(`${part}`)).end())
+  await startVipService(['--tcp', `127.0.0.1:${server.port}`, ...words.split(' ')])
+  expect(await received).toBe(expected)
 })
 
 test('--sni turns on TLS, as in check_tcp', () => {

@@ -143,7 +143,7 @@ const tables: readonly [string, Kind<unknown>, readonly (readonly [string, unkno
       ['10m', 600],
       ['10h', 36_000],
       ['10d', 864_000],
-      ['10s', undefined],
+      ['10s', 10],
       ['-1', undefined],
       ['1.5h', undefined],
       ['', undefined],

@@ -3,6 +3,7 @@ import { httpCases } from './http-cases.ts'
 import { httpTroubleCases } from './http-trouble-cases.ts'
 import { httpsCases } from './https-cases.ts'
 import { pingCases } from './ping-cases.ts'
+import { spellingCases } from './spelling-cases.ts'
 import { tcpCases } from './tcp-cases.ts'
 
 /** Every call that is compared with the peers. */
@@ -12,4 +13,5 @@ export const cases: readonly Case[] = [
   ...httpsCases,
   ...tcpCases,
   ...pingCases,
+  ...spellingCases,
 ]

@@ -146,6 +146,7 @@ export const httpDifferences: readonly Difference[] = [
       ["web: -I 127.0.0.1 -p {port} -e ''", both(2), 3],
       ["web: -I 127.0.0.1 -p {port} -j ''", both(2), 3],
       ["web: -I 127.0.0.1 -p ''", both(2), 3],
+      ["web: -I 127.0.0.1 -p {port} -A ''", both(0), 3],
     ],
   },
   {
@@ -161,12 +162,18 @@ export const httpDifferences: readonly Difference[] = [
     ],
   },
   {
-    why: 'With both -r and -R, the page must match both. The other plugins ignore the first one.',
-    cases: [['web: -I 127.0.0.1 -p {port} -r absent -R welcome', both(0), 2]],
+    why: 'With both -r and -R, or with several -s or -d, the page must match all. The other plugins use only the last one.',
+    cases: [
+      ['web: -I 127.0.0.1 -p {port} -r absent -R welcome', both(0), 2],
+      ['web: -I 127.0.0.1 -p {port} -s absent -s Welcome', both(0), 2],
+    ],
   },
   {
-    why: 'Our check rejects a second host, port, page or status, because it would look as if both were checked. For limits and settings, the last value counts.',
-    cases: [['web: -I 127.0.0.1 -p {port} -u /status/500 -u /', both(0), 3]],
+    why: 'Our check rejects a second host, port, page, body or status, because it would look as if both were checked. For limits and settings, the last value counts.',
+    cases: [
+      ['web: -I 127.0.0.1 -p {port} -u /status/500 -u /', both(0), 3],
+      ['web: -I 127.0.0.1 -p {port} -P a=1 -P b=2 -u /echo -s a=1', both(0), 3],
+    ],
   },
   {
     why: 'Our check always has a time limit, so that it can report what took too long. For the other plugins, 0 means none.',
@@ -199,5 +206,90 @@ export const httpDifferences: readonly Difference[] = [
   {
     why: 'Our check rejects -4 and -6 together. The other plugins use the last one.',
     cases: [['web: -I 127.0.0.1 -p {port} -4 -6', both(2), 3]],
+  },
+  {
+    why: 'Our check takes a plain word as -H, and rejects a second host: it would look as if both were checked. Use -I ADDRESS -H NAME.',
+    cases: [
+      ['web: 127.0.0.1 vip.example.com -p {port}', both(0), 3],
+      ['web: -H vip.example.com 127.0.0.1 -p {port}', both(0), 3],
+    ],
+  },
+  {
+    why: 'In our check, --ereg abbreviates --eregi and ignores case, and a note says so. In the other plugins, it means -r. Use -r.',
+    cases: [['web: -I 127.0.0.1 -p {port} --ereg=welcome', both(2), 0]],
+  },
+  {
+    why: 'Our check has more options, so some abbreviations are ambiguous, or mean another option. Use the whole name.',
+    cases: [['web: -I 127.0.0.1 -p {port} --st Welcome', both(0), 3]],
+  },
+  {
+    why: 'Without -t, a -c of 10 s or more extends the timeout, up to 50 s. The other plugins have no maximum, and also override -t.',
+    cases: [['web: -I 127.0.0.1 -p {port} -u /slow-first-byte/1500 -t 1 -c 20', both(0), 2]],
+  },
+  {
+    why: 'Our check sends a method in upper case. The other plugins send it unchanged.',
+    cases: [['web: -I 127.0.0.1 -p {port} -j get', both(2), 0]],
+  },
+  {
+    why: 'Our check opens no tunnel through a proxy with -j CONNECT. To test a proxy, use -u http://HOST/ or --tcp.',
+    cases: [
+      ['refusing: -I 127.0.0.1 -p {port} -H vip.example.com -S -j CONNECT', { check_http: 2 }, 3],
+      ['refusing: -I 127.0.0.1 -p {port} -H vip.example.com -S -j CONNECT:HEAD', { check_http: 2 }, 3],
+    ],
+  },
+  {
+    why: 'Our check always sends HTTP/1.1 with a Host header, unless --http-version is given. Without -H, check_http sends HTTP/1.0.',
+    cases: [['web: -I 127.0.0.1 -p {port} -u /echo -s 1.0', { check_http: 0 }, 2]],
+  },
+  {
+    why: 'Our check rejects the headers that control the connection: Connection (except close), Content-Length, Expect, Keep-Alive, Transfer-Encoding and Upgrade.',
+    cases: [["web: -I 127.0.0.1 -p {port} -k 'Connection: keep-alive' -N", both(0), 3]],
+  },
+  {
+    why: 'In our check, -m 0:0 demands an empty page. The other plugins ignore it.',
+    cases: [['web: -I 127.0.0.1 -p {port} -m 0:0', both(0), 1]],
+  },
+  {
+    why: 'Our check keeps no cookies. Send one with -k.',
+    cases: [['web: -I 127.0.0.1 -p {port} --cookie-jar=/dev/null', { check_curl: 0 }, 3]],
+  },
+  {
+    why: '304 Not Modified is not a redirect, so -f does not apply to it.',
+    cases: [['web: -I 127.0.0.1 -p {port} -f critical -u /status/304', both(2), 0]],
+  },
+  {
+    why: 'With -f follow, our check follows each redirect that -e does not expect. With -e, check_http follows none.',
+    cases: [['web: -I 127.0.0.1 -p {port} -u /redirect/ok -f follow -e 200', { check_http: 2 }, 0]],
+  },
+  {
+    why: 'After a 301, 302 or 303, our check sends GET, as browsers do. check_http repeats the method and the body.',
+    cases: [
+      ['web: -I 127.0.0.1 -p {port} -u /redirect/status/302 -f follow -P a=1 -s POST', { check_http: 0 }, 2],
+    ],
+  },
+  {
+    why: '-J and -K imply TLS only without -f follow, and on ports that end in 443, because a site file may give them to all services. Otherwise a note says that they have no effect. Add -S.',
+    cases: [
+      ['web: -I 127.0.0.1 -p {port} -J {client.crt} -K {client.key}', { check_http: 2 }, 0],
+      ['https, client certificate: -I 127.0.0.1 -p {port} -J {client.crt} -K {client.key}', both(0), 2],
+    ],
+  },
+  {
+    why: 'Our check rejects -K without -J, and a TLS version that is not attached to -S. check_http ignores the key or the version.',
+    cases: [
+      ['https: -I 127.0.0.1 -p {port} -K {client.key}', { check_http: 0 }, 3],
+      ['https: -I 127.0.0.1 -p {port} -S 1.2', { check_http: 0 }, 3],
+    ],
+  },
+  {
+    why: 'Our check uses the port in -H. In check_http, a later -S, -C, -J or -K replaces it with 443.',
+    cases: [['https: -H 127.0.0.1:{port} -S', { check_http: 2 }, 0]],
+  },
+  {
+    why: 'Our check rejects -C 14,30, because the days for WARNING come first. The other plugins accept it, but stay OK until 14 days are left. Use -C 30,14.',
+    cases: [
+      ['https: -I 127.0.0.1 -p {port} -C 14,30', both(0), 3],
+      ['https, expires in 5 days: -I 127.0.0.1 -p {port} -C 14,30', both(2), 3],
+    ],
   },
 ]

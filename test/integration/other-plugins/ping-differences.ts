@@ -31,7 +31,11 @@ export const pingDifferences: readonly Difference[] = [
   },
   {
     why: 'Our check rejects thresholds that are always reached.',
-    cases: [['nobody: -H 127.0.0.1 -w 0,0% -c 0,0% -p 1', { check_icmp: 2, check_ping: 2 }, 3]],
+    cases: [
+      ['nobody: -H 127.0.0.1 -w 0,0% -c 0,0% -p 1', { check_icmp: 2, check_ping: 2 }, 3],
+      ['nobody: -H 127.0.0.1 -w 0,0% -c 500,60% -p 1', { check_ping: 1 }, 3],
+      ['nobody: 127.0.0.1 0 0 0 0 -p 1', { check_ping: 2 }, 3],
+    ],
   },
   {
     why: 'A threshold may lack the time, the loss or the percent sign, as in check_icmp.',
@@ -50,7 +54,15 @@ export const pingDifferences: readonly Difference[] = [
     cases: [['nobody: -H 127.0.0.1 -p 1', { check_ping: 3 }, 0]],
   },
   {
-    why: 'Our check rejects a timeout that is too short for the packets. check_ping exceeds its timeout.',
+    why: 'Our check rejects a -t that is too short for the packets. Without -t, it takes the time that they need, up to 50 s. check_ping also overrides -t.',
     cases: [['nobody: -H 127.0.0.1 -w 100,20% -c 500,60% -p 3 -t 1', { check_ping: 0 }, 3]],
+  },
+  {
+    why: 'Our check takes thresholds as plain numbers only if all four are there, as in HOST 20 60 100 500. check_ping also mixes them with -w and -c.',
+    cases: [['nobody: 127.0.0.1 20 60 -w 100 -c 500 -p 1', { check_ping: 0 }, 3]],
+  },
+  {
+    why: 'Our check judges each of several targets. check_ping is OK as soon as it has pinged one, whatever the thresholds are. If one target is enough, use -m 1.',
+    cases: [['nobody: -H 127.0.0.1,127.0.0.2 -w 0.0001,20% -c 0.0002,60% -p 1', { check_ping: 0 }, 2]],
   },
 ]

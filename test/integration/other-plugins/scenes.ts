@@ -38,6 +38,8 @@ const starts = {
   'https, self-signed': site('selfSigned'),
   'https, client certificate': ({ valid, authority }) =>
     startSite({ tls: { identity: valid, clientAuthority: authority } }),
+  'https on port 28443, client certificate': ({ valid, authority }) =>
+    startSite({ port: 28_443, tls: { identity: valid, clientAuthority: authority } }),
   'https, TLS 1.2': ({ valid }) => startSite({ tls: { identity: valid, maxVersion: 'TLSv1.2' } }),
   mail: tcp(behaviours.smtp),
   'mail on ::1': () => startTcp(behaviours.smtp, { host: '::1' }),

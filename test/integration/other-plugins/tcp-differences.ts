@@ -73,4 +73,35 @@ export const tcpDifferences: readonly Difference[] = [
     why: 'Our check rejects a delay longer than the timeout. check_tcp waits and blames the server.',
     cases: [['mail: -H 127.0.0.1 -p {port} -t 1 -d 2', { check_tcp: 2 }, 3]],
   },
+  {
+    why: 'Our check rejects the options that check_tcp accepts and ignores. Remove them. Our --protocol selects a protocol handshake.',
+    cases: [
+      ['mail: -H 127.0.0.1 -p {port} -C 554 -W 450', { check_tcp: 0 }, 3],
+      ['mail: -H 127.0.0.1 -p {port} --critical-codes=554 --warning-codes=450', { check_tcp: 0 }, 3],
+      ['mail: -H 127.0.0.1 -p {port} --protocol=tcp', { check_tcp: 0 }, 3],
+    ],
+  },
+  {
+    why: 'Our check does not connect to Unix sockets: a VIP has none.',
+    cases: [['nobody: -H /nosuch.socket', { check_tcp: 2 }, 3]],
+  },
+  {
+    why: 'Our check reports the worst problem. In check_tcp, a mismatch hides a slow answer, and an expiring certificate hides a mismatch.',
+    cases: [
+      ['mail: -H 127.0.0.1 -p {port} -e 554 -M ok -w 0.000001', { check_tcp: 0 }, 1],
+      ['mail, TLS, expires in 5 days: -H 127.0.0.1 -p {port} -D 30 -e 554 -M crit', { check_tcp: 1 }, 2],
+    ],
+  },
+  {
+    why: 'In our check, -E applies to -s and -q in any order. In check_tcp, it applies only to the options after it.',
+    cases: [["echo: -H 127.0.0.1 -p {port} -s 'a\\tb' -E -e 'a\\tb'", { check_tcp: 0 }, 1]],
+  },
+  {
+    why: 'Our check reads the letters after -S as a TLS version, as check_http does. Write -S as a word of its own.',
+    cases: [['mail, TLS: -H 127.0.0.1 -p {port} -Se 220', { check_tcp: 0 }, 3]],
+  },
+  {
+    why: 'Our check rejects -D 14,30, because the days for WARNING come first. check_tcp accepts it, but stays OK until 14 days are left. Use -D 30,14.',
+    cases: [['mail, TLS: -H 127.0.0.1 -p {port} -D 14,30', { check_tcp: 0 }, 3]],
+  },
 ]

@@ -4,6 +4,7 @@ import { type About, type Finding, state } from '../../../core/finding.ts'
 import type { Metric } from '../../../core/metric.ts'
 import { type Phrase, say } from '../../../core/phrase.ts'
 import { alerts, describeRange, formatNumber } from '../../../core/range.ts'
+import type { State } from '../../../core/state.ts'
 import { count, quote, shorten } from '../../../core/text.ts'
 import { admitStatus, admitUrl } from '../../../parsers/foreign/admit.ts'
 import {
@@ -19,7 +20,14 @@ import { adviseProxy, adviseTls, judgeFailure } from '../connection/judge-failur
 import type { HttpAttempt } from '../facts.ts'
 import { judgeCertificate } from '../tls/judge/certificate.ts'
 import type { HttpGiven } from './options.ts'
-import { asksForPage, followsRedirects, formatLink, isRedirect, virtualHostOf } from './request.ts'
+import {
+  asksForPage,
+  findRedirectState,
+  followsRedirects,
+  formatLink,
+  isRedirect,
+  virtualHostOf,
+} from './request.ts'
 
 /** Judges one request. @param about has `host` if the server is not a VIP */
 export function judgeHttp(attempt: HttpAttempt, options: HttpGiven, about: About): AttemptVerdict {
@@ -119,7 +127,7 @@ function judgeVersion({ name, report }: Addressee, attempt: HttpAttempt, options
 
 function judgeRedirect({ name, report }: Addressee, attempt: HttpAttempt, options: HttpGiven): Finding[] {
   const { status = 0, redirectProblem } = attempt
-  const fail = (text: string, state?: 'WARNING') => [
+  const fail = (text: string, state?: State) => [
     report('redirect', say`${name} ${text}`, { state, values: { status } }),
   ]
   if (redirectProblem !== undefined) return fail(redirectProblem)
@@ -127,9 +135,9 @@ function judgeRedirect({ name, report }: Addressee, attempt: HttpAttempt, option
   const location = findHeader(attempt, 'location')
   if (location === undefined && followsRedirects(options))
     return fail(`answers ${describeStatus(attempt)} without a Location header`)
-  if (options.onredirect !== 'warning' && options.onredirect !== 'critical') return []
+  const level = findRedirectState(options)
+  if (level === undefined) return []
   const to = location === undefined ? '' : ` to ${quote(admitUrl(location))}`
-  const level = options.onredirect === 'warning' ? 'WARNING' : undefined
   return fail(`redirects${to}, expected no redirect`, level)
 }
 

@@ -43,6 +43,10 @@ export const httpOptions = {
   }),
   ...proxyOptions,
   ...serviceOptions,
+  critical: {
+    ...serviceOptions.critical,
+    help: `${serviceOptions.critical.help} Without -t, it extends the time limit up to 50 s.`,
+  },
   url: single(pathOrUrl, {
     short: 'u',
     help: 'Path of the page. For a proxy such as Squid, its whole URL. Default: that of the URL in -H, or /.',
@@ -175,7 +179,7 @@ export const httpOptions = {
     lastWins: true,
     section: 'Answer',
   }),
-  'max-redirs': withDefault(integer(1, 100), '15', {
+  'max-redirs': withDefault(integer(0, 100), '15', {
     help: 'Follow at most this many redirects.',
     lastWins: true,
     section: 'Answer',
@@ -230,6 +234,7 @@ export type HttpGiven = Given<typeof httpOptions>
 /** Options of check_http and check_curl that this check does not have, and what to use instead. */
 export const httpDeclined = {
   '--cookie-jar': 'use -k "Cookie: name=value"',
+  '--timeout-result': 'use --state no-answer=STATE',
   '--state-regex': 'use --state content=STATE',
 } as const
 

@@ -1,4 +1,5 @@
 import { formatEndpoint } from '../../../core/endpoint.ts'
+import { parseState, type State } from '../../../core/state.ts'
 import type { HttpGiven } from './options.ts'
 
 /** The address or name to connect to. */
@@ -49,13 +50,16 @@ export function usesTls(options: TlsChoice): boolean {
     return true
   // A site file may give these options to services without TLS too, and a redirect may need them.
   const isPrepared = (options['ca-cert'] ?? options['client-cert'] ?? options['server-name']) !== undefined
-  return isPrepared && port === 443 && !followsRedirects(options)
+  // check_http uses TLS with -J on any port. Ports such as 8443 need it.
+  const isTlsPort =
+    port === 443 || (port % 1000 === 443 && 'onredirect' in options && options['client-cert'] !== undefined)
+  return isPrepared && isTlsPort && !followsRedirects(options)
 }
 
 /** False if -C asks only for the certificate: no option names a page, or expects something of it. */
 export function asksForPage(options: HttpGiven): boolean {
   if (options.certificate === undefined || options['continue-after-certificate']) return true
-  const { method, post, expect, regex, eregi, pagesize, onredirect } = options
+  const { method, post, expect, regex, eregi, pagesize } = options
   const singles = [options['query-file'], method, post, expect, regex, eregi, pagesize, options['max-age']]
   const texts = [...options.string, ...options['not-string'], ...options['header-string']]
   return (
@@ -63,9 +67,13 @@ export function asksForPage(options: HttpGiven): boolean {
     singles.some(each => each !== undefined) ||
     texts.length > 0 ||
     options['show-body'] ||
-    onredirect === 'warning' ||
-    onredirect === 'critical'
+    findRedirectState(options) !== undefined
   )
+}
+
+/** The state of a redirect, if -f makes it a problem. */
+export function findRedirectState({ onredirect }: HttpGiven): State | undefined {
+  return onredirect === 'ok' ? undefined : parseState(onredirect)
 }
 
 export function followsRedirects({ onredirect = 'ok' }: Pick<TlsChoice, 'onredirect'>): boolean {

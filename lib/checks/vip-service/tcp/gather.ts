@@ -23,7 +23,7 @@ export async function gatherTcp(
   const { sni = vip.host, expect, all, delay } = options
   const tls = usesTls(options) ? buildTlsRequest(options, sni, files.value) : undefined
   const send = options.escape ? unescapeText(options.send) : options.send
-  const quit = options.escape ? unescapeText(options.quit) : options.quit
+  const quit = options.escape ? unescapeText(options.quit) : options.quit?.replace(/(?<!\n)$/, '\r\n')
   const conversation = { send, expect, all, quit, maxBytes: options.maxbytes, delay }
   // Every local user can read a command line, but the texts of a file may be secret.
   const hide =

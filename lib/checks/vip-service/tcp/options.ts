@@ -11,7 +11,7 @@ import {
   seconds,
   text,
 } from '../../../runtime/cli/option-types.ts'
-import { expectedText } from '../option-types.ts'
+import { expectedText, stateWord } from '../option-types.ts'
 import { certificateOption, checkThresholds, proxyOptions, serviceOptions, tlsOptions } from '../options.ts'
 
 /** The options of `check_vip_service --tcp`. They have the letters and names of check_tcp. */
@@ -76,17 +76,17 @@ export const tcpOptions = {
   all: flag({ short: 'A', help: 'The answer must contain all texts of -e.', section: 'Conversation' }),
   quit: single(text('TEXT', 'QUIT'), {
     short: 'q',
-    help: 'Text to send before closing the connection.',
+    help: 'Text to send before closing the connection. Without -E, a line end follows it.',
     mayBeEmpty: true,
     section: 'Conversation',
   }),
-  refuse: withDefault(choice('crit', 'warn', 'ok'), 'crit', {
+  refuse: withDefault(stateWord('crit', 'warn', 'ok'), 'crit', {
     short: 'r',
     help: 'State if the connection is refused.',
     lastWins: true,
     section: 'Conversation',
   }),
-  mismatch: withDefault(choice('warn', 'crit', 'ok'), 'warn', {
+  mismatch: withDefault(stateWord('warn', 'crit', 'ok'), 'warn', {
     short: 'M',
     help: 'State if the answer does not contain the text of -e.',
     lastWins: true,

@@ -1,6 +1,6 @@
 import type { Given } from '../../../runtime/cli/common.ts'
-import { flag, many, single, withDefault } from '../../../runtime/cli/option.ts'
-import { choice, port, range } from '../../../runtime/cli/option-types.ts'
+import { flag, many, single } from '../../../runtime/cli/option.ts'
+import { port, range } from '../../../runtime/cli/option-types.ts'
 import { expectedText } from '../option-types.ts'
 import { checkThresholds, serviceOptions, withoutTls } from '../options.ts'
 import { tcpOptions, vipOf } from '../tcp/options.ts'
@@ -41,16 +41,8 @@ export const udpOptions = {
     help: 'The service never answers, as with syslog. The check sends one datagram, and waits one second for a refusal.',
     section,
   }),
-  refuse: withDefault(choice('crit', 'warn', 'ok'), 'crit', {
-    short: 'r',
-    help: 'State if the datagram is refused.',
-    section,
-  }),
-  mismatch: withDefault(choice('warn', 'crit', 'ok'), 'warn', {
-    short: 'M',
-    help: 'State if the answer differs from the expected one.',
-    section,
-  }),
+  refuse: { ...tcpOptions.refuse, help: 'State if the datagram is refused.', section },
+  mismatch: { ...tcpOptions.mismatch, help: 'State if the answer differs from the expected one.', section },
   jail: tcpOptions.jail,
 } as const
 

@@ -176,7 +176,7 @@ export const casesByMode: Readonly<Record<string, readonly [call: string, CasesB
     '192.0.2.10',
     {
       warning: { ...loss, beside: '-c 500,999%' },
-      critical: { ...loss, refused: ['10000,80%'] },
+      critical: { ...loss, refused: ['10000,80% -t 10', '60000,80%'] },
       'min-alive': { triggers: ['1 192.0.2.11'], refused: ['0', '2'] },
     },
   ],
@@ -193,7 +193,9 @@ export const casesByMode: Readonly<Record<string, readonly [call: string, CasesB
       'header-string': text,
       regex,
       eregi: regex,
-      pagesize: { never: ['0', '0:5000000', '0:100 --max-body 100'], triggers: ['1', '0:100'] },
+      // Without -t, it extends the timeout.
+      critical: { never: ['50', '2000', '0:', '10 -t 10', "''"], triggers: ['9.9', '10', '49'] },
+      pagesize: { never: ['0'], triggers: ['1', '0:100', '0:5000000'] },
       'max-age': 'a page without Last-Modified triggers it',
       certificate,
     },
