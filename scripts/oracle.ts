@@ -20,6 +20,10 @@ runSubcommand('oracle', {
     file: 'test/oracle/predictions/predict.ts',
   },
   qemu: { about: "Debian's kernel judges the hints for firewalld and ufw", file: 'test/oracle/qemu/vm.ts' },
+  'rules-files': {
+    about: 'ipvsadm-restore judges how we read 500 rules files',
+    file: 'test/oracle/rules-files/command.ts',
+  },
   rulesets: {
     about: 'the kernel judges 1,000 rule sets of the packet filter',
     file: 'test/oracle/rulesets/play.ts',

@@ -46,6 +46,9 @@ export interface System {
 /** The folders of two programs that set up the network on Debian. */
 export const networkFolders = { ifupdown: '/etc/network', netplan: '/etc/netplan' } as const
 
+/** The rules files of IPVS that the boot loads. Red Hat overwrites its file with the table when ipvsadm.service stops. */
+export const rulesFiles = { debian: '/etc/ipvsadm.rules', redHat: '/etc/sysconfig/ipvsadm' } as const
+
 const sameNames = {
   iptables: 'iptables',
   ipvsadm: 'ipvsadm',

@@ -6,6 +6,7 @@ import type { GlobalModel, Origin, SyncDaemon, VirtualServer } from '../../parse
 import { isVaultStandby } from '../../parsers/role.ts'
 import type { Verdict } from '../../probe/host/health/verdict.ts'
 import type { OtherOwner } from '../../probe/host/ipvs-owners.ts'
+import type { RulesFile } from '../../probe/host/ipvs-rules.ts'
 import type { Manager } from '../../probe/host/keepalived-manager.ts'
 import type { Failure, Outcome } from '../../probe/outcome.ts'
 import type { NotifyScript } from '../standby-script.ts'
@@ -145,6 +146,8 @@ export interface ExpectedFacts {
   readonly hasClientCertificate?: true
   /** Only errors that may hide a virtual server or a real server. */
   readonly errors: readonly Diagnostic[]
+  /** Only if a rules file has problems, or if the check cannot read the one that the boot loads. */
+  readonly faultyRules?: Outcome<Pick<RulesFile, 'path' | 'problems' | 'losesService'>>
 }
 
 export interface TableFacts {

@@ -1,10 +1,9 @@
 import { defaultConfigs } from '../../parsers/host/keepalived-process.ts'
-import type { VirtualServer } from '../../parsers/keepalived/model.ts'
 import { readFiles } from '../../parsers/keepalived/read-config.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import { readInterfaces } from '../../probe/host/iproute.ts'
 import { findOtherOwner, type OtherOwner } from '../../probe/host/ipvs-owners.ts'
-import { readIfRules } from '../../probe/host/ipvs-rules.ts'
+import { findRulesText, type RulesText, readRules } from '../../probe/host/ipvs-rules.ts'
 import {
   type ConfigLocation,
   findKeepalivedOf,
@@ -28,6 +27,7 @@ import { readLiveTable, readTableFile } from './inputs/gather/table.ts'
 import { noteUnchecked } from './inputs/gather/unchecked.ts'
 import {
   expectOthers,
+  expectRules,
   expectScripted,
   expectServers,
   expectTable,
@@ -116,10 +116,8 @@ async function readBoth(options: DriftOptions, probes: Probes, deadline: Deadlin
   const config = located.value.path
   const files = await readLocated(located.value, probes, deadline)
   if (!files.ok) return { config, expected: await offerTable(files, located.value, probes), table: files }
-  const rules = readIfRules(files.value)
-  if (rules?.ok === false) return { config, expected: rules, table: rules }
-  if (rules !== undefined)
-    return readOwnTable(rules.value.virtualServers, { ...options, config }, probes, deadline)
+  const rules: RulesText | undefined = findRulesText(files.value)
+  if (rules !== undefined) return readOwnTable(rules, { ...options, config }, probes, deadline)
   const parsed = readFiles(files.value)
   const value = readExpected(files.value, parsed)
   // A saved table may be that of another host, whose addresses are unknown.
@@ -137,8 +135,8 @@ async function readBoth(options: DriftOptions, probes: Probes, deadline: Deadlin
   const isLeft: boolean =
     instances.length > 0 && value.errors.length === 0 && leavesTableToOthers({ model, running })
   const others = isLeft ? await expectOthers(table.value, { model, running }, probes, deadline) : undefined
-  const hasOthers: boolean = others !== undefined && (!others.ok || others.value.virtualServers.length > 0)
-  const expected = others && hasOthers ? others : success(expectScripted(value, table.value, model))
+  const hasOthers: boolean = others?.faultyRules !== undefined || Boolean(others?.virtualServers.length)
+  const expected = success(others && hasOthers ? others : expectScripted(value, table.value, model))
   const facts: DriftFacts = nameSource({ config, manager, expected, table })
   const isEmpty: boolean = table.value.services.length === 0 && !table.value.enter?.length
   if (isEmpty && running !== undefined && findScript(instances) !== undefined) {
@@ -152,25 +150,30 @@ async function readBoth(options: DriftOptions, probes: Probes, deadline: Deadlin
   return { ...facts, addresses }
 }
 
-/** @param rules those of the file that --config names */
+/** @param rules the file that --config names */
 async function readOwnTable(
-  rules: readonly VirtualServer[] | undefined,
+  rules: RulesText | undefined,
   options: DriftOptions,
   probes: Probes,
   deadline: Deadline,
 ): Promise<DriftFacts> {
   const config: string = options.config ?? options.table ?? kernelTable
-  const given: ExpectedFacts = expectServers(rules ?? [], 'rules file')
+  const given: ExpectedFacts = expectServers([], 'rules file')
   const table =
     options.table === undefined
       ? await readLiveTable(options, undefined, given, probes, deadline)
       : await readTableFile(options.table, probes)
-  if (!table.ok || rules !== undefined) return nameSource({ config, expected: success(given), table })
+  if (!table.ok) return { config, expected: success(given), table }
+  if (rules !== undefined) {
+    const file = await readRules(rules, table.value.services, probes, deadline)
+    const others = file.isComplete ? undefined : await expectTable(table.value, probes, deadline)
+    return nameSource({ config, expected: success(expectRules(file, others?.virtualServers)), table })
+  }
   const expected =
     options['table-only'] || table.value.saved
-      ? success(await expectTable(table.value, probes, deadline))
+      ? await expectTable(table.value, probes, deadline)
       : await expectOthers(table.value, noKeepalived, probes, deadline)
-  return nameSource({ config, expected, table })
+  return nameSource({ config, expected: success(expected), table })
 }
 
 /** A rules file replaces keepalived.conf in all sentences. */

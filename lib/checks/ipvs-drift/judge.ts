@@ -26,7 +26,7 @@ import type { DriftFacts, TableFacts } from './facts.ts'
 import { findFailedHosts, judgeHosts } from './health/judge/failed-hosts.ts'
 import { attachHealth } from './health/judge/reasons.ts'
 import { judgeIgnored } from './health/judge/still-used.ts'
-import { judgeErrors, judgeNothing, reportExcess, reportUnreadable } from './inputs/judge.ts'
+import { judgeErrors, judgeNothing, judgeRulesFile, reportExcess, reportUnreadable } from './inputs/judge.ts'
 import { judgeLoad, judgeSize } from './load/judge.ts'
 import { measureLoad } from './load/metrics.ts'
 import { listReadings } from './load/readings.ts'
@@ -52,6 +52,7 @@ function judgeFacts(facts: DriftFacts, options: DriftOptions): Finding {
   const { config, expected, table, addresses } = facts
   if (!expected.ok) return reportUnreadable('config-unreadable', expected)
   const errors = judgeErrors(expected.value, config)
+  const ofRules: Finding[] = judgeRulesFile(expected.value)
   if (!table.ok) {
     const failed = reportUnreadable('table-unreadable', table)
     return errors.length === 0 ? failed : group(`${config} and the IPVS table`, [failed, ...errors])
@@ -66,7 +67,8 @@ function judgeFacts(facts: DriftFacts, options: DriftOptions): Finding {
   const lacksModule: boolean = table.value.noModule === true && all.services.length > 0
   if (standbyScript !== undefined && errors.length === 0 && !lacksModule) {
     const metrics = metricsOf({ ...drift, services: [] }, table.value, 0, options)
-    return { ...reportLeftToScript('the IPVS table is empty', standbyScript), metrics }
+    const empty: Finding = reportLeftToScript('the IPVS table is empty', standbyScript)
+    return { ...(ofRules.length === 0 ? empty : group(config, [...ofRules, empty])), metrics }
   }
   const problems = judgeTable(drift, table.value, config, options, errors.length > 0)
   const configured = all.services.map(each => each.expected.service)
@@ -77,14 +79,15 @@ function judgeFacts(facts: DriftFacts, options: DriftOptions): Finding {
   const byName = new Map(drift.services.map(each => [formatService(each.expected.service), each]))
   const findings = [
     ...problems
-      .map(each => fitToOrigin(each, byName, rules))
+      .map(each => fitToOrigin(each, byName, rules, ofRules.length > 0))
       .map(each => blameOwner(each, facts.otherOwner, configured)),
     ...globals,
     ...errors,
+    ...ofRules,
     ...judgeShares(drift.services, facts.shares),
     ...judgeLoad(drift.services, readings, table.value, facts.load, options),
   ]
-  if (drift.services.length === 0 && errors.length === 0) {
+  if (drift.services.length + errors.length + ofRules.length === 0) {
     findings.push(judgeNothing(config, expected.value, options))
   }
   const ofLoad = measureLoad(drift.services, readings, table.value, facts.load, options)

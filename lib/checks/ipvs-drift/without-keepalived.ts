@@ -9,15 +9,21 @@ import { commandLimit } from './undo.ts'
 /** Virtual servers by the name that formatService() gives them. */
 type ServiceIndex = ReadonlyMap<string, ServiceDrift>
 
-/** @param rules the path of the rules file that the table was compared with */
-export function fitToOrigin(finding: Finding, services: ServiceIndex, rules?: string): Finding {
+/**
+ * @param rules the path of the rules file that the table was compared with
+ * @param isFaulty ipvsadm may not load all of that file
+ */
+export function fitToOrigin(
+  finding: Finding,
+  services: ServiceIndex,
+  rules: string | undefined,
+  isFaulty: boolean,
+): Finding {
   const own: ServiceDrift[] = finding.about?.services?.flatMap(name => services.get(name) ?? []) ?? []
   const isOfTable: boolean = own.length > 0 && own.every(({ expected }) => expected.block.origin === 'table')
   if (finding.state === 'OK' || (rules === undefined && !isOfTable)) return finding
-  return {
-    ...finding,
-    actions: rules === undefined ? adviseTable(finding) : adviseRules(finding, own, services, rules),
-  }
+  if (rules === undefined || isOfTable) return { ...finding, actions: adviseTable(finding) }
+  return { ...finding, actions: adviseRules(finding, own, services, rules, isFaulty) }
 }
 
 function adviseTable({ about }: Finding): Action[] {
@@ -32,12 +38,16 @@ function adviseRules(
   own: readonly ServiceDrift[],
   services: ServiceIndex,
   rules: string,
+  isFaulty: boolean,
 ): Action[] {
-  const save: Action = fix(`If the table is right, write the output of ipvsadm-save -n to ${rules}`)
+  // After a boot with a faulty file, the table lacks rules that only the file has.
+  const save: Action = fix(
+    isFaulty ? `Correct ${rules}` : `If the table is right, write the output of ipvsadm-save -n to ${rules}`,
+  )
   if (finding.rule === 'virtual-server-missing') {
     // ipvsadm also loads a missing module.
     const commands: string[] = own.flatMap(restoreService)
-    const load: string = `Load ${rules} with ipvsadm-restore`
+    const load: string = `${isFaulty ? `Correct ${rules}, and load it` : `Load ${rules}`} with ipvsadm-restore`
     const restore: Action = commands.length > commandLimit ? fix(load) : fix('Restore it', commands)
     // An empty table must not replace the file.
     return own.length === services.size ? [restore] : [restore, save]

@@ -8,7 +8,7 @@ import type { Deadline } from '../../probe/deadline.ts'
 import { noteGap } from '../../probe/gaps.ts'
 import { readProcTable } from '../../probe/host/ipvs.ts'
 import { findOtherOwner, hasKubernetes } from '../../probe/host/ipvs-owners.ts'
-import { readBootRules } from '../../probe/host/ipvs-rules.ts'
+import { explainIncomplete, readBootRules } from '../../probe/host/ipvs-rules.ts'
 import { findKeepalived } from '../../probe/host/keepalived.ts'
 import type { Keepalived } from '../../probe/host/keepalived-process.ts'
 import type { Probes } from '../../probe/probes.ts'
@@ -60,10 +60,11 @@ export async function findOtherServers(
 ): Promise<OtherServers | undefined> {
   const found = sharesTable(director) ? await readProcTable(undefined, probes) : undefined
   if (!found?.ok) return undefined
-  const rules = leavesTableToOthers(director) ? await readBootRules(probes) : undefined
-  if (rules?.ok === false) noteGap('the rules file of IPVS', rules, probes)
-  const declared: readonly VirtualServer[] = rules?.ok ? rules.value : []
   const services: TableService[] = found.value === 'no-module' ? [] : [...found.value.table.services.values()]
+  const rules = leavesTableToOthers(director) ? await readBootRules(services, probes, deadline) : undefined
+  const unread = rules?.ok ? explainIncomplete(rules.value) : rules
+  if (unread !== undefined) noteGap('the rules file of IPVS', unread, probes)
+  const declared: readonly VirtualServer[] = rules?.ok ? rules.value.virtualServers : []
   const { global, virtualServers } = director.model
   const configured = { global, virtualServers: [...virtualServers, ...declared] }
   const { strays } = compare(configured, { source: 'proc', services })

@@ -6,7 +6,7 @@
 import { isOfLoopback } from '../../core/address.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import { formatService } from '../../core/service.ts'
-import { parseRulesFile } from '../../parsers/ipvs/rules-file.ts'
+import { parseTable } from '../../parsers/ipvs/parse-table.ts'
 import type { TableServer, TableService } from '../../parsers/ipvs/table.ts'
 import { openStored, type StoredFile } from '../../probe/files/stored-file.ts'
 import type { Probes } from '../../probe/probes.ts'
@@ -36,8 +36,8 @@ const maxLines: number = 20_000
 async function loadEntries(file: StoredFile<string>): Promise<KnownEntry[]> {
   const text: string | undefined = await file.load()
   if (text === undefined) return []
-  const lines = [...text.matchAll(/^(\d{1,15}) (used|-) (.*)\n/gm)].slice(0, maxLines)
-  const { table } = parseRulesFile(lines.map(([, , , rule]) => rule).join('\n'))
+  const lines = [...text.matchAll(/^(\d{1,15}) (used|-) ipvsadm (.*\n)/gm)].slice(0, maxLines)
+  const { table } = parseTable(lines.map(([, , , rule]) => rule).join(''), 'save')
   if (table === undefined || lines.map(([line]) => line).join('') !== text) {
     await file.discard()
     return []

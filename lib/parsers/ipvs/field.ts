@@ -46,24 +46,28 @@ export function readHexEndpoint(word: string): NumericEndpoint {
   throw new TableError(`invalid address ${quote(word)}, expected C0000201:0050 or [2001:0db8:…:0001]:0050`)
 }
 
-/**
- * `192.0.2.1:80` or `[2001:db8::1]:80`, as ipvsadm writes it with -n.
- * @param defaultPort the port if the word has none
- */
-export function readEndpoint(word: string, defaultPort?: number): NumericEndpoint {
+/** `192.0.2.1:80` or `[2001:db8::1]:80`, as ipvsadm writes it with -n. */
+export function readEndpoint(word: string): NumericEndpoint {
   const [, bracketed, plain = '', digits] = /^(?:\[([^\]]*)\]|([^:[\]]*))(?::(.*))?$/.exec(word) ?? []
   const address = parseAddress(bracketed ?? plain)
-  const port = digits === undefined ? defaultPort : parseDecimal(digits, 65_535)
+  const port = parseDecimal(digits, 65_535)
   const isAddress = address?.family === (bracketed === undefined ? 4 : 6) && !address.text.includes('%')
   if (isAddress && port !== undefined) return { family: address.family, address: address.text, port }
   const isName = (text: string) => /^[\d_.+-]*[A-Za-z][\w.+-]*$/.test(text)
-  if ((isAddress || isName(plain)) && (port !== undefined || isName(digits ?? ''))) {
-    throw new TableError(
-      `the table contains names such as ${quote(word)}`,
-      fix('Save it with numbers', 'ipvsadm -Sn'),
-    )
-  }
-  throw new TableError(`invalid address ${quote(word)}, expected 192.0.2.1:80 or [2001:db8::1]:80`)
+  if ((isAddress || isName(plain)) && (port !== undefined || isName(digits ?? ''))) refuseName(word)
+  throw new TableError(explainAddress(word))
+}
+
+export function explainAddress(word: string): string {
+  return `invalid address ${quote(word)}, expected 192.0.2.1:80 or [2001:db8::1]:80`
+}
+
+/** A saved table may be that of another host, where a name has another meaning. */
+export function refuseName(name: string): never {
+  throw new TableError(
+    `the table contains names such as ${quote(name)}`,
+    fix('Save it with numbers', 'ipvsadm -Sn'),
+  )
 }
 
 /** How many bits of a netmask are set: `255.255.255.0` is 24. */

@@ -1,7 +1,8 @@
 import { type Action, fix, type Hint, runCommand } from '../../core/action.ts'
+import { explainLookalike, toAscii } from '../../core/lookalike.ts'
 import { quote } from '../../core/text.ts'
 import { finishDrafts } from './drafts.ts'
-import { isCommand, readSavedLines } from './parse-save.ts'
+import { readSavedLines } from './parse-save.ts'
 import { listFormat, procFormat, readRows } from './rows.ts'
 import type { Table } from './table.ts'
 import { TableError } from './table-error.ts'
@@ -33,6 +34,9 @@ export function parseTable(text: string, source?: Table['source']): TableReading
     return { table: readTable(text.startsWith('\ufeff') ? text.slice(1) : text, source, position) }
   } catch (error) {
     if (!(error instanceof TableError)) throw error
+    const line: string = position.line === 0 ? '' : (text.split('\n', position.line).at(-1) ?? '')
+    const lookalike: string | undefined = explainLookalike(line)
+    if (lookalike !== undefined) return { problem: { text: `the line ${lookalike}`, line: position.line } }
     return { problem: { text: error.message, line: position.line || undefined, hint: error.hint } }
   }
 }
@@ -102,7 +106,7 @@ function recogniseSource(text: string): Table['source'] {
     return !/RemoteAddress:Port {11}/.test(head) && procRow.test(start) ? 'proc' : 'list'
   }
   const [, word = ''] = /^(?:[ \t]*(?:#[^\n]*)?\r?\n)*[ \t]*([^\s]{0,40})/.exec(text.slice(0, 100_000)) ?? []
-  if (isCommand(word)) return 'save'
+  if (/^(?:-[Aa]|--add-se)/.test(toAscii(word))) return 'save'
   throw new TableError(
     `this text begins with ${quote(text.trimStart().slice(0, 80).split('\n')[0] ?? '')}, expected an IPVS table`,
     fix('Save the table', 'ipvsadm -Sn'),

@@ -1,25 +1,133 @@
-/** A rules file has the lines that `ipvsadm-save -n` writes. `ipvsadm-restore` loads it. */
+/** Reads a rules file as `ipvsadm-restore` and the boot scripts load it. `npm run oracle -- rules-files` compares both. */
 
-import { isCommand } from './parse-save.ts'
-import { parseTable, type TableReading } from './parse-table.ts'
+import { explainLookalike, toAscii } from '../../core/lookalike.ts'
+import { formatService } from '../../core/service.ts'
+import { applyRule } from './apply-rule.ts'
+import { finishDrafts, type ServiceDraft } from './drafts.ts'
+import { correctSaved, parseRule, type Rule, removeShellSyntax } from './rule.ts'
+import { OptionError } from './rule-options.ts'
+import type { RuleContext } from './rule-values.ts'
+import type { TableService } from './table.ts'
+import { TableError } from './table-error.ts'
 
-/** ipvsadm-restore also accepts its own name before a rule, and people begin a file with `-C` or `--set`. */
-const programName: RegExp = /^[ \t]*(?:\S{0,40}\/)?ipvsadm[ \t]+/gm
-const setting: RegExp = /^[ \t]*(?:-C|--clear|--set|--start-daemon)\b.*/gm
+/** The check cannot look up a name of a rule. ipvsadm may be able to. */
+export class LookupError extends TableError {}
 
-/** The other lines keep their numbers. */
-function keepRules(text: string): string {
-  return text.replace(programName, '').replace(setting, '')
+export interface RulesProblem {
+  /** What ipvsadm does with the line. After `stops`, it loads no later rule. */
+  readonly effect: 'stops' | 'skips' | 'unknown'
+  readonly line: number
+  readonly text: string
 }
 
-/** True if the first line that is not a comment adds a virtual server. No keepalived.conf begins like that. */
+export interface Rules {
+  /** The table that the author has meant. Without problems, it is the table that ipvsadm loads. */
+  readonly services: readonly TableService[]
+  /** The first problem with each effect. */
+  readonly problems: readonly RulesProblem[]
+  /** False if the meaning of a line is unclear, so that `services` may lack something. */
+  readonly isComplete: boolean
+  /** Because ipvsadm stops, a virtual server gets no real server. */
+  readonly losesService: boolean
+}
+
+export interface RulesHost extends Omit<RuleContext, 'refuse'> {
+  /** The schedulers that the kernel uses now. A patched kernel has some of its own. */
+  readonly schedulers?: readonly string[]
+}
+
+/** A line that adds a virtual or real server, also after a prompt or in a script. */
+const addition: RegExp =
+  /^(?![ \t]*[#!])(?:.{0,80}ipvsadm\S{0,2})?[ \t]{0,80}(?:-a(?:[tuf]|[ \t]+-)|--add-se)/im
+const keepalivedBlock: RegExp = /^[ \t]*(?:global_defs|vrrp_|virtual_server|real_server|include)/m
+
+/** True for a rules file, also for one that ipvsadm cannot load. False for a keepalived.conf. */
 export function isRulesFile(text: string): boolean {
-  const [, word = ''] = /^[ \t]*([^#\s]\S{0,40})/m.exec(keepRules(text.slice(0, 20_000))) ?? []
+  const start: string = text.slice(0, 20_000)
+  if (keepalivedBlock.test(start)) return false
   // Debian ships a file that has only this comment, with a typo.
-  return isCommand(word) || /^# em(?:pt|tp)y rules file for ipvsadm\s*$/.test(text)
+  return addition.test(toAscii(start)) || /^# em(?:pt|tp)y rules file for ipvsadm\s*$/.test(start)
 }
 
-export function parseRulesFile(text: string): TableReading {
-  const rules: string = keepRules(text).replace(/^[ \t]*#.*/gm, '')
-  return parseTable(`${rules}\n`, 'save')
+/** True for a shell script that calls ipvsadm for each rule. */
+export function isScript(text: string): boolean {
+  return text.startsWith('#!') && !/^[ \t]{0,80}-/m.test(text)
+}
+
+const maxUnclearLines: number = 100
+const maxLineLength: number = 4_000
+
+/** @param byShell a shell runs the file: it knows comments and paths, and continues after each mistake */
+export function parseRulesFile(text: string, host: RulesHost, byShell = false): Rules {
+  const table = new Map<string, ServiceDraft>()
+  const problems = new Map<RulesProblem['effect'], RulesProblem>()
+  let servedAtStop: ReadonlySet<string> | undefined
+  let unclear = 0
+  let number = 0
+  const note = (effect: RulesProblem['effect'], text: string): void => {
+    if (servedAtStop !== undefined) return
+    problems.getOrInsert(effect, { effect, line: number, text })
+    if (effect === 'stops') servedAtStop = new Set(table.keys().filter(key => table.get(key)?.servers.size))
+  }
+  for (const [written] of text.matchAll(/[^\n]*\n?/g)) {
+    number++
+    // The loaders only remove comments that begin in the first column.
+    if (written.startsWith('#') || written === '\n') continue
+    const line: string = written.slice(0, maxLineLength).replace('\n', '')
+    let rule = servedAtStop ? undefined : tryRule(byShell ? removeShellSyntax(line) : line, host, true)
+    if (rule instanceof TableError || servedAtStop) {
+      const error = rule
+      rule = tryRule(repair(line), host, false)
+      if (error instanceof TableError) {
+        const isUnknown: boolean = error instanceof LookupError || (byShell && rule instanceof TableError)
+        const effect = isUnknown ? 'unknown' : byShell || error instanceof OptionError ? 'skips' : 'stops'
+        note(effect, explain(line, error, byShell))
+      }
+    }
+    if (rule instanceof TableError) {
+      if (++unclear === maxUnclearLines) break
+    } else if (rule !== undefined) {
+      const key: string | undefined = rule.entry && formatService(rule.entry.service)
+      if (rule.command === '-L' && key !== undefined && !table.has(key) && !byShell)
+        note('stops', `-L cannot find ${key}`)
+      const refusal: string | undefined = applyRule(rule, table, host.schedulers ?? [])
+      if (refusal !== undefined) note('skips', refusal)
+    }
+  }
+  return {
+    services: [...finishDrafts([...table.values()]).values()],
+    problems: [...problems.values()],
+    isComplete: unclear === 0,
+    losesService: table.keys().some(key => servedAtStop?.has(key) === false),
+  }
+}
+
+/** @param isStrict refuse all that ipvsadm refuses */
+function tryRule(line: string, host: RulesHost, isStrict: boolean): Rule | TableError | undefined {
+  const refuse = (text: string): void => {
+    if (isStrict) throw new TableError(text)
+  }
+  try {
+    return parseRule(line, { ...host, refuse })
+  } catch (error) {
+    if (error instanceof TableError) return error
+    throw error
+  }
+}
+
+/** Corrects the mistakes whose meaning is clear. Timeouts and the sync daemon are not part of the table. */
+function repair(line: string): string {
+  return /--s(?:et|tart-daemon)\b/.test(line) ? '' : correctSaved(removeShellSyntax(toAscii(line)))
+}
+
+/** Names the cause of a mistake, if the parser has only seen its effect. */
+function explain(line: string, { message }: TableError, byShell: boolean): string {
+  const rule: string = removeShellSyntax(line)
+  const lookalike: string | undefined = explainLookalike(rule)
+  if (lookalike !== undefined) return `the line ${lookalike}`
+  if (rule.includes('$') || /^\s*\w+=/.test(rule)) return 'only a shell knows the values of variables'
+  if (byShell || rule === line) return message
+  return /(?:^|[ \t])#/.test(line)
+    ? 'a comment must begin in the first column'
+    : 'a rule must not begin with the path of ipvsadm'
 }

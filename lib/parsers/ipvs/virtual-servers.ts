@@ -17,7 +17,7 @@ export function toVirtualServer(entry: TableService, origin: Origin, file: strin
   const fallback: TableServer | undefined = origin === 'table' ? findFallback(entry.servers) : undefined
   const realServers: RealServer[] = entry.servers
     .filter(server => server !== fallback)
-    .map(server => toRealServer(server, entry, origin, mark))
+    .map(server => toRealServer(server, origin, mark))
   return {
     name: service.kind === 'fwmark' ? `fwmark ${service.mark}` : `${service.address} ${service.port}`,
     mark,
@@ -35,7 +35,7 @@ export function toVirtualServer(entry: TableService, origin: Origin, file: strin
     haSuspend: false,
     alpha: false,
     sorryServer: fallback && {
-      ...toRealServer(fallback, entry, origin, mark),
+      ...toRealServer(fallback, origin, mark),
       inhibit: fallback.weight === 0,
     },
     realServers,
@@ -52,21 +52,14 @@ function findFallback(servers: readonly TableServer[]): TableServer | undefined 
   return only.weight === 0 || others.every(({ weight }) => weight === 0) ? only : undefined
 }
 
-function toRealServer(
-  server: TableServer,
-  { service }: TableService,
-  origin: Origin,
-  mark: Mark,
-): RealServer {
-  const { family, address, forward, tunnel, weight, upper = 0, lower = 0 } = server
+function toRealServer(server: TableServer, origin: Origin, mark: Mark): RealServer {
+  const { family, address, port, forward, tunnel, weight, upper = 0, lower = 0 } = server
   const method = forward === 'Local' ? 'DR' : forward
   const isPlain: boolean = tunnel?.type === 'ipip' && tunnel.checksum === undefined
   return {
     family,
     address,
-    // With DR and TUN, ipvsadm uses the port of the virtual server.
-    port:
-      origin === 'rules file' && service.kind === 'address' && method !== 'NAT' ? service.port : server.port,
+    port,
     method,
     tunnel: isPlain ? undefined : tunnel,
     // In the table, weight 0 is the only sign of a failed health check.

@@ -22,7 +22,7 @@ export async function readModel(
 ): Promise<Outcome<Model>> {
   const files = await probes.configFiles(path, configId, deadline, reader, 'unknown')
   if (!files.ok) return files
-  const rules = (await import('./ipvs-rules.ts')).readIfRules(files.value)
+  const rules = await (await import('./ipvs-rules.ts')).readRulesModel(files.value, probes, deadline)
   if (rules !== undefined) return rules
   const read = await readWhole(files.value)
   return read.ok ? success(read.value.model) : read

@@ -1,3 +1,4 @@
+import { failure, success } from '../../../lib/probe/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import {
   first,
@@ -36,8 +37,117 @@ const names = virtual(
 )
 const overTcp = kernel('-t 192.0.2.10:53 -s rr', '192.0.2.11:53')
 
+/** A Debian director whose boot loads this file. It resolves web1, and gets two addresses for `pool`. */
+function withBootFile(text: string, table: string, files: Record<string, string> = {}) {
+  const all = { ...debian, '/etc/ipvsadm.rules': text, '/etc/services': 'http 80/tcp www\n', ...files }
+  const { argv, probes } = withFiles(vrrp, table, all)
+  const answers: Record<string, string[]> = { web1: ['192.0.2.11'], pool: ['192.0.2.11', '192.0.2.12'] }
+  const resolve = async (name: string) =>
+    answers[name] ? success(answers[name]) : failure('unresolved', 'the name servers do not answer')
+  return { argv, probes: probes && { ...probes, resolve } }
+}
+
+const commented = webUp.replace('\n', '\n  # web servers\n')
+const withPaths = webUp.replace(/^-/gm, '/sbin/ipvsadm -')
+const named = webUp.replaceAll(':80', ':http').replace('192.0.2.11', 'web1')
+const allDrained = kernel(`-t ${vip} -s rr`, drained(first), drained(second))
+const enabledUnit = { '/etc/systemd/system/multi-user.target.wants/ipvsadm.service': '' }
+const debian13 = { '/usr/lib/systemd/system/ipvsadm.service': '' }
+
+/** ipvsadm-restore does not load all that people write. */
+const faultyFiles: Scenarios = {
+  'the boot stops at an indented comment': {
+    ...withBootFile(commented, webUp),
+    state: 'WARNING',
+    rules: ['rules-file-error'],
+    names: ['stops at /etc/ipvsadm.rules:2', 'first column'],
+  },
+  'the boot has stopped at an indented comment': {
+    ...withBootFile(commented, kernel(`-t ${vip} -s rr`)),
+    state: 'CRITICAL',
+    rules: ['no-real-server', 'rules-file-error'],
+  },
+  'the boot has stopped at the path of ipvsadm, although the file looks like a script': {
+    ...withBootFile(`#!/bin/sh\n${withPaths}`, ''),
+    state: 'CRITICAL',
+    rules: ['virtual-server-missing', 'rules-file-error'],
+  },
+  'the boot skips a rule with a mistyped option': {
+    ...withBootFile(webUp.replace('-w', '--wieght'), webUp),
+    state: 'WARNING',
+    rules: ['rules-file-error'],
+    names: ['does not load /etc/ipvsadm.rules:2', '--wieght'],
+  },
+  'the kernel refuses a scheduler of the rules file': {
+    ...withBootFile(webUp.replace('rr', 'RR'), webUp),
+    state: 'WARNING',
+    rules: ['scheduler-differs', 'rules-file-error'],
+  },
+  'a patched kernel has the scheduler of the rules file': {
+    ...withBootFile(webUp.replace('rr', 'conhash'), webUp.replace('rr', 'conhash')),
+    state: 'OK',
+  },
+  'a rules file repeats and removes rules': {
+    ...withBootFile(`-A -f 9\n-C\n-D -f 8\n${webUp}${webUp}-d -t ${vip} -r ${second}\n`, onlyFirst),
+    state: 'OK',
+  },
+  'a rules file has names': { ...withBootFile(named, webUp), state: 'OK' },
+  'a rules file has names, and no real server is usable': {
+    ...withBootFile(named, allDrained),
+    state: 'CRITICAL',
+    rules: ['no-real-server'],
+  },
+  'a host name of the rules file has several addresses': {
+    ...withBootFile(named.replace('web1', 'pool'), webUp),
+    state: 'UNKNOWN',
+    rules: ['config-error'],
+    names: ['/etc/ipvsadm.rules:2', 'several addresses'],
+  },
+  'a host name of the rules file is unknown, and no real server is usable': {
+    ...withBootFile(named.replace('web1', 'web9'), allDrained),
+    state: 'CRITICAL',
+    rules: ['no-real-server', 'config-error'],
+  },
+  'a rules file has no-break spaces': {
+    ...withBootFile(webUp.replaceAll(' ', '\u00a0'), webUp),
+    state: 'WARNING',
+    rules: ['rules-file-error'],
+    names: ['no-break space'],
+  },
+  '--config names a rules file with typographic dashes': {
+    ...withTable(Buffer.from(webUp.replaceAll('-', '\u2013')).toString('latin1'), webUp),
+    state: 'WARNING',
+    rules: ['rules-file-error'],
+    names: [':1', 'typographic dash'],
+  },
+  '--config names a shell script': { ...withTable(`#!/bin/sh\n  # web\n${withPaths}`, webUp), state: 'OK' },
+  '--config names a shell script with variables': {
+    ...withTable(`#!/bin/sh\nVIP=${vip}\n${withPaths.replaceAll(vip, '$VIP')}`, webUp),
+    state: 'UNKNOWN',
+    rules: ['config-error'],
+    names: [':2', 'variables'],
+  },
+  'the rules file of Red Hat has a mistake': {
+    ...withFiles(vrrp, webUp, { ...enabledUnit, '/etc/sysconfig/ipvsadm': commented }),
+    state: 'WARNING',
+    rules: ['rules-file-error'],
+    hints: ['overwrites'],
+  },
+  'the unit of Debian 13 does not load the file of Red Hat': {
+    ...withBootFile(webUp, webUp, { ...debian13, ...enabledUnit, '/etc/sysconfig/ipvsadm': onlyFirst }),
+    state: 'OK',
+    names: ['/etc/ipvsadm.rules'],
+  },
+  'the unit of Debian 13 is disabled': {
+    ...withBootFile(commented, webUp, debian13),
+    state: 'OK',
+    names: ['table alone'],
+  },
+}
+
 /** ipvsadm, a script or ldirectord fills the table. */
 export const withoutKeepalived: Scenarios = {
+  ...faultyFiles,
   '--config names a rules file': { ...onDirector(rules, webUp), state: 'OK' },
   'a rules file as people write it': {
     ...onDirector(
@@ -54,12 +164,6 @@ export const withoutKeepalived: Scenarios = {
     ...onDirector('# emtpy rules file for ipvsadm\n', webUp),
     state: 'UNKNOWN',
     rules: ['nothing-configured', 'virtual-server-stray'],
-  },
-  'a rules file has host names': {
-    ...onDirector('-A -t shop:http -s rr\n', webUp),
-    state: 'UNKNOWN',
-    rules: ['config-unreadable'],
-    hints: ['ipvsadm-save -n'],
   },
   'the table lacks a real server of the rules file': {
     ...withFiles(vrrp, onlyFirst, debian),

@@ -201,6 +201,24 @@ describe('a director', () => {
     expect([listStates(result), result.startsKeepalived]).toEqual([states, starts])
   })
 
+  test.each([
+    ['d1', 'rules-file-error', '/etc/ipvsadm.rules', true, 'CRITICAL lost-at-boot'],
+    ['d2', 'rules-file-error', '/etc/ipvsadm.rules', true, 'WARNING lost-at-boot'],
+    ['d1', 'rules-file-error', '/etc/ipvsadm.rules', false, 'WARNING not-found-at-boot'],
+    ['d1', 'rules-file-error', '/etc/sysconfig/ipvsadm', true, 'WARNING not-found-at-boot'],
+  ] as const)('%s does not get its table back with %s in %s', (host, rule, file, losesService, expected) => {
+    const values = { file, line: 2, losesService }
+    const reports = [
+      reportOf({ host, check: 'check_ipvs_drift' }, rule, `ipvsadm stops at ${file}:2`, { values }),
+    ]
+    const result = judge(host, [keepalived], { reports })
+    expect(listStates(result)).toEqual([expected])
+    expect(result.concerns[0]?.because).toContain(`${file}:2`)
+    expect(result.changes.find(({ subject }) => subject === 'the IPVS table')?.effect).toMatch(
+      /lost|not found/,
+    )
+  })
+
   test('may lose what only ipvsadm has set', () => {
     const about = { services: [`TCP ${vip}:80`], realServers: [web] }
     const reports = [

@@ -57,8 +57,11 @@ describe('a problem', () => {
     ['no server', `${service}-a -t 192.0.2.1:80\n`, 2],
     ['two methods', `${service}-a -t 192.0.2.1:80 -r 192.0.2.11 -g -m\n`, 2],
     ['a weight', `${service}-a -t 192.0.2.1:80 -r 192.0.2.11 -w -1\n`, 2],
-    ['a mask', '-A -t 192.0.2.1:80 -p 60 -M 24\n', 1],
+    ['a mask', '-A -t 192.0.2.1:80 -p 60 -M /24\n', 1],
     ['a mask of IPv6', '-A -f 5 -6 -p 60 -M 129\n', 1],
+    ['a typographic dash', `${service}-a -t 192.0.2.1:80 \u2013r 192.0.2.11\n`, 2],
+    ['typographic dashes only', service.replaceAll('-', '\u2013'), 1],
+    ['a full-width colon', `${list}TCP  192.0.2.1\uff1a80 rr\n`, 4],
     ['a time', '-A -t 192.0.2.1:80 -p 1h\n', 1],
   ]
 
@@ -79,7 +82,7 @@ describe('a problem', () => {
   })
 })
 
-describe('accepts the same as ipvsadm-restore', () => {
+describe('a saved table may be written by hand', () => {
   const server = (text: string) => [...(parseTable(text).table?.services.values() ?? [])][0]?.servers[0]
   const first = (text: string) => [...(parseTable(text).table?.services.values() ?? [])][0]
 
@@ -87,7 +90,7 @@ describe('accepts the same as ipvsadm-restore', () => {
     const text =
       '# by hand\n\n--add-service --tcp-service=192.0.2.1:80 --scheduler rr --persistent\n' +
       '--add-server --tcp-service 192.0.2.1:80 --real-server 192.0.2.11 --masquerading --weight=5 -x 10 -y 5\n'
-    expect(first(text)).toMatchObject({ scheduler: 'rr', persistence: { timeout: 300, granularity: 32 } })
+    expect(first(text)).toMatchObject({ scheduler: 'rr', persistence: { timeout: 360, granularity: 32 } })
     expect(server(text)).toMatchObject({ port: 80, forward: 'NAT', weight: 5 })
   })
 
@@ -132,6 +135,15 @@ describe('oddities of the sources', () => {
   test('without real servers the family of a mark is a guess', () => {
     const { table } = parseTable(`${proc}FWM  00000005 rr \n`)
     expect(table?.services.get('FWM 5')).toMatchObject({ familyAssumed: true })
+  })
+
+  test('ipvsadm saves what it cannot load', () => {
+    const text = '-A -t 192.0.2.1:0 -s mh -o -b \n-a -t 192.0.2.1:0 -r 192.0.2.11:81 -g -w 70000\n'
+    expect(parseTable(text).table?.services.get('TCP 192.0.2.1:0')).toMatchObject({
+      flags: [],
+      onePacket: true,
+      servers: [{ port: 81, weight: 70_000 }],
+    })
   })
 
   test('a counter below zero is 0', () => {

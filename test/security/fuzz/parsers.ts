@@ -25,11 +25,13 @@ import { nameError } from '../../../lib/parsers/foreign/errors.ts'
 import { admitOfKeepalived } from '../../../lib/parsers/foreign/keepalived.ts'
 import { findMismatch, formats } from '../../../lib/parsers/host/formats.ts'
 import { findDroppingSetting, kernelCommandLine } from '../../../lib/parsers/host/journald-config.ts'
+import { parseServices } from '../../../lib/parsers/host/services.ts'
 import { parseTable } from '../../../lib/parsers/ipvs/parse-table.ts'
 import { removePasted } from '../../../lib/parsers/ipvs/pasted.ts'
-import { isRulesFile, parseRulesFile } from '../../../lib/parsers/ipvs/rules-file.ts'
+import { isRulesFile, isScript, parseRulesFile } from '../../../lib/parsers/ipvs/rules-file.ts'
 import { describeConfig, repack, unpack } from '../../cluster/description/support.ts'
 import { directorConfig } from '../../lab/topologies/lvs/config.ts'
+import { makeFiles } from '../../oracle/rules-files/generate.ts'
 import { errors, keepalivedLines } from '../secrets/plant.ts'
 import { accessLog } from './access-log.ts'
 import { dnsAnswer } from './dns.ts'
@@ -97,6 +99,7 @@ export async function listParsers(): Promise<Target[]> {
     ...targets,
     site,
     savedFile,
+    rulesFile,
     kernelTexts,
     foreignText,
     websites,
@@ -213,7 +216,17 @@ const savedFile: Target = {
     const bytes = Buffer.from(input, 'latin1')
     findSecret(bytes, 'secret')
     parseTable(removePasted(decodeSavedText(bytes)))
-    if (isRulesFile(input)) parseRulesFile(input)
+  },
+}
+
+const rulesFile: Target = {
+  name: 'rules file',
+  group: 'ipvs',
+  seeds: makeFiles(1, 30),
+  run(input) {
+    isRulesFile(input)
+    const ports = parseServices(input)
+    parseRulesFile(input, { findHost: () => '192.0.2.1', findPort: name => ports.get(name) }, isScript(input))
   },
 }
 

@@ -1,7 +1,8 @@
-import { look } from '../../../core/action.ts'
+import { fix, look } from '../../../core/action.ts'
 import type { Finding } from '../../../core/finding.ts'
 import { formatCount } from '../../../core/limits.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
+import { rulesFiles } from '../../../core/systems.ts'
 import { count } from '../../../core/text.ts'
 import type { Failure } from '../../../probe/outcome.ts'
 import { serverLimit, serviceLimit } from '../compare/expected.ts'
@@ -24,6 +25,32 @@ export function judgeErrors({ errors }: ExpectedFacts, config: string): Finding[
   if (left === 0) return findings
   const text = `${config} has ${count(left, 'more error')} that may hide a virtual server`
   return [...findings, report('config-error', text, { values: { moreErrors: left }, actions: advice })]
+}
+
+/** Names the lines of a rules file that ipvsadm does not load, and those that the check cannot evaluate. */
+export function judgeRulesFile({ faultyRules }: ExpectedFacts): Finding[] {
+  if (!faultyRules?.ok) return faultyRules ? [reportUnreadable('config-unreadable', faultyRules)] : []
+  const { path, problems, losesService } = faultyRules.value
+  return problems.toReversed().map(({ effect, line, text }) => {
+    const place = `${path}:${line}`
+    if (effect === 'unknown') {
+      const actions = [fix(`Write addresses and numbers in ${place}, as ipvsadm-save -n does`)]
+      return report('config-error', `${place}: ${text}; the comparison is incomplete`, {
+        values: { line },
+        actions,
+      })
+    }
+    const stops: boolean = effect === 'stops'
+    const result: string = stops ? `stops at ${place}, and loads no later rule` : `does not load ${place}`
+    const warning =
+      path === rulesFiles.redHat
+        ? '. Do not restart ipvsadm.service: it overwrites the file when it stops'
+        : ''
+    return report('rules-file-error', `ipvsadm ${result}: ${text}`, {
+      values: { file: path, line, losesService: stops && losesService },
+      actions: [fix(`Correct line ${line} of ${path}${warning}`)],
+    })
+  })
 }
 
 export function judgeNothing(

@@ -1,13 +1,21 @@
 import type { Rules } from '../../../core/rule.ts'
+import { declareValues } from '../../../core/values.ts'
 
 /** The check cannot compare the configuration with the table. */
 export const inputRules = {
+  'rules-file-error': {
+    state: 'WARNING',
+    basis: 'risk',
+    breaks: [],
+    values: declareValues<{ file: string; line: number; losesService: boolean }>(),
+    when: 'ipvsadm stops at a line of the rules file, or does not load a rule',
+  },
   'config-error': {
     state: 'UNKNOWN',
     basis: 'risk',
     shows: 'file',
     breaks: [],
-    when: 'an error in keepalived.conf may hide a virtual server or a real server',
+    when: 'an error in keepalived.conf, or a line of a rules file that the check cannot evaluate, may hide a virtual server or a real server',
     reads: ['keepalived.conf'],
   },
   'nothing-configured': {

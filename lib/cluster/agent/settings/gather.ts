@@ -8,6 +8,7 @@ import type { DirectorFacts } from '../../../checks/lvs-director/facts.ts'
 import type { DirectorOptions } from '../../../checks/lvs-director/options.ts'
 import type { RealServerFacts } from '../../../checks/lvs-realserver/facts.ts'
 import { markTime, type Setting } from '../../../core/setting.ts'
+import { rulesFiles } from '../../../core/systems.ts'
 import { parseTimeouts } from '../../../parsers/ipvs/limits.ts'
 import { filesOf } from '../../../parsers/keepalived/read-config.ts'
 import { listKeepalivedSettings } from '../../../parsers/settings/keepalived.ts'
@@ -62,8 +63,7 @@ const ofBalancers: readonly string[] = [
   '/etc/nginx',
   '/etc/ha.d',
   '/etc/ldirectord.cf',
-  '/etc/ipvsadm.rules',
-  '/etc/sysconfig/ipvsadm',
+  ...Object.values(rulesFiles),
 ]
 
 async function gatherKeepalived(

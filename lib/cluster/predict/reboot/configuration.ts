@@ -1,9 +1,10 @@
 import { elsewhere, fix, look } from '../../../core/action.ts'
 import { spell } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
+import { rulesFiles } from '../../../core/systems.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import type { Concern } from '../../model/problem.ts'
+import type { Concern, Problem } from '../../model/problem.ts'
 import { findRule } from '../../rules/rule-index.ts'
 import type { BootAnswer } from '../../wire/boot.ts'
 import type { Description, Mistake } from '../../wire/description/description.ts'
@@ -72,8 +73,18 @@ function findRulesFile({ model }: Description): string | undefined {
 }
 
 /** The boot loads a rules file. For any other entry, nobody knows whether its program starts. */
-function judgeOthers({ services }: Cluster, host: string, description: Description): Judged {
+function judgeOthers(
+  { services, problems }: Cluster,
+  host: string,
+  description: Description,
+  getsClients: () => boolean,
+): Judged {
   const file: string | undefined = findRulesFile(description)
+  const own = problems.filter(each => each.host === host && each.check === 'check_ipvs_drift')
+  const mistake =
+    own.find(({ rule }) => rule === 'rules-file-error') ??
+    (file ? own.find(({ rule }) => rule === 'config-error') : undefined)
+  if (mistake !== undefined) return judgeRulesMistake(mistake, getsClients)
   const restored: Change[] = file
     ? [{ effect: 'restored', subject: 'the IPVS table', detail: `by ${file}` }]
     : []
@@ -91,12 +102,39 @@ function judgeOthers({ services }: Cluster, host: string, description: Descripti
   return { concerns: [concern], changes: [...restored, { effect: 'not found', subject }] }
 }
 
-/** After a boot, the IPVS table certainly lacks what somebody has set by hand. */
-export function judgeTable(cluster: Cluster, host: string): Judged {
+function judgeRulesMistake(
+  { rule, text, values, actions, host }: Problem,
+  getsClients: () => boolean,
+): Judged {
+  const [subject, because] = ['the IPVS table', spell(text)]
+  // On Red Hat, a clean shutdown may replace the file with the table.
+  const isLost: boolean = values.losesService === true && values.file !== rulesFiles.redHat
+  const isUnknown: boolean = rule === 'config-error'
+  const concern: Concern = {
+    rule: isLost ? 'lost-at-boot' : isUnknown ? 'boot-unknown' : 'not-found-at-boot',
+    state: isLost && getsClients() ? 'CRITICAL' : isUnknown ? 'UNKNOWN' : 'WARNING',
+    text: isLost ? 'a virtual server has no real server there' : `${subject} may be incomplete`,
+    because,
+    actions,
+    about: { host },
+    values: { kind: 'table', name: rule },
+  }
+  return {
+    concerns: [concern],
+    changes: [{ effect: isLost ? 'lost' : 'not found', subject, detail: because }],
+  }
+}
+
+/**
+ * After a boot, the IPVS table lacks what somebody has set by hand.
+ * @param getsVips whether the director is MASTER again after its start
+ */
+export function judgeTable(cluster: Cluster, host: string, getsVips: () => boolean): Judged {
   const description = cluster.findDirector(host)?.description
   // Otherwise the file explains the differences.
   if (description?.loaded !== 'yes') return { concerns: [], changes: [] }
-  const { concerns, changes }: Judged = judgeOthers(cluster, host, description)
+  const getsClients = (): boolean => description.withoutKeepalived !== undefined || getsVips()
+  const { concerns, changes }: Judged = judgeOthers(cluster, host, description, getsClients)
   const rules: string | undefined = findRulesFile(description)
   for (const problem of cluster.problems) {
     const { check, rule, about, values } = problem
@@ -112,7 +150,13 @@ export function judgeTable(cluster: Cluster, host: string): Judged {
       state: 'WARNING',
       text: `${subject} may be gone`,
       because: spell(problem.text),
-      actions: [fix(`To keep it, write it into ${rules ?? 'keepalived.conf'} on all directors`)],
+      actions: [
+        fix(
+          rules === rulesFiles.redHat
+            ? `To keep it after a crash too, write the output of ipvsadm-save -n to ${rules}`
+            : `To keep it, write it into ${rules ?? 'keepalived.conf'} on all directors`,
+        ),
+      ],
       location: `${host}:${rules ?? description.file}`,
       about: { ...about, host },
       values: { kind: 'table', name: rule },

@@ -27,13 +27,14 @@ export interface Return {
 export function judgeReturn(cluster: Cluster, host: string, heard: Outcome<HeardBoot>): Return {
   const answer = heard.ok ? heard.value : undefined
   const facts: BootFact[] = (answer?.facts ?? []).filter(each => isRelevant(each, cluster, host))
-  const [file, table] = [judgeConfiguration(cluster, host, answer?.strict), judgeTable(cluster, host)]
+  const file = judgeConfiguration(cluster, host, answer?.strict)
   const model = cluster.findDirector(host)?.model
   const rebooted: Rebooted = { cluster, host, model }
   const isVital = (fact: BootFact): boolean =>
     fact.kind === 'keepalived' || (isNeededForStart(fact, model) && !mayWaitForInterfaces(model))
   const startsKeepalived: boolean =
     !file.isFatal && !facts.some(each => each.effect === 'lost' && isVital(each))
+  const table = judgeTable(cluster, host, () => startsKeepalived && getsVips(rebooted))
   return {
     concerns: sortConcerns([
       ...file.concerns,

@@ -6,10 +6,11 @@ import { formatService } from '../../../../core/service.ts'
 import type { TableService } from '../../../../parsers/ipvs/table.ts'
 import { toModel, toVirtualServer } from '../../../../parsers/ipvs/virtual-servers.ts'
 import type { Model, Origin, VirtualServer } from '../../../../parsers/keepalived/model.ts'
+import { servicesOf } from '../../../../parsers/keepalived/services.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { readProcTable } from '../../../../probe/host/ipvs.ts'
 import { findOtherOwner } from '../../../../probe/host/ipvs-owners.ts'
-import { readBootRules } from '../../../../probe/host/ipvs-rules.ts'
+import { type RulesFile, readBootRules } from '../../../../probe/host/ipvs-rules.ts'
 import type { ConfigLocation } from '../../../../probe/host/keepalived-config.ts'
 import { selectLocal } from '../../../../probe/host/local-addresses.ts'
 import { type Failure, type Outcome, success } from '../../../../probe/outcome.ts'
@@ -22,9 +23,18 @@ import type { ExpectedFacts, TableFacts } from '../../facts.ts'
 
 export function expectServers(virtualServers: readonly VirtualServer[], origin: Origin): ExpectedFacts {
   const { global } = toModel([])
-  const files: string[] =
-    origin === 'rules file' ? [...new Set(virtualServers.map(({ mark }) => mark.file))] : []
-  return { configId: '', conditional: false, files, global, virtualServers, errors: [], origin }
+  return { configId: '', conditional: false, files: [], global, virtualServers, errors: [], origin }
+}
+
+/** @param others what is expected of the entries of the table, if the file is not complete */
+export function expectRules(
+  { virtualServers, ...file }: RulesFile,
+  others: readonly VirtualServer[] = [],
+): ExpectedFacts {
+  const declared = new Set(virtualServers.flatMap(block => [...servicesOf(block)].map(formatService)))
+  const rest = others.filter(block => !servicesOf(block).some(each => declared.has(formatService(each))))
+  const faultyRules = file.problems.length > 0 ? success(file) : undefined
+  return { ...expectServers([...virtualServers, ...rest], 'rules file'), files: [file.path], faultyRules }
 }
 
 /** Each entry is expected as it is, and needs a usable real server. */
@@ -48,22 +58,25 @@ export async function expectTable(
   )
 }
 
-/** The rules file that the boot loads, or else the table alone. */
+/** The rules file that the boot loads, or else the table alone. A file that is not understood must not hide an outage. */
 export async function expectOthers(
   table: TableFacts,
   director: DirectorSetup,
   probes: Probes,
   deadline: Deadline,
-): Promise<Outcome<ExpectedFacts>> {
-  const rules: Outcome<VirtualServer[]> = await readBootRules(probes)
-  if (!rules.ok)
-    return { ...rules, hint: [...(rules.hint ?? []).slice(0, 1), orElse(fix('Use --table-only'))] }
-  if (rules.value.length > 0) return success(expectServers(rules.value, 'rules file'))
+): Promise<ExpectedFacts> {
+  const rules: Outcome<RulesFile> | undefined = await readBootRules(table.services, probes, deadline)
+  const file: RulesFile | undefined = rules?.ok ? rules.value : undefined
+  if (file?.isComplete && file.virtualServers.length > 0) return expectRules(file)
   const present: TableService[] = await selectUnowned(table.services, director, probes, deadline)
   const now: number = deadline.today()
   const known: KnownEntry[] = await followEntries(present, { now }, probes)
   const entries = table.services.length === 0 ? await selectLost(known, probes) : selectPresent(known, now)
-  return success(expectEntries(entries, table))
+  const expected: ExpectedFacts = expectEntries(entries, table)
+  if (file?.problems.length) return expectRules(file, expected.virtualServers)
+  if (rules?.ok !== false) return expected
+  const hint = [...(rules.hint ?? []).slice(0, 1), orElse(fix('Use --table-only'))]
+  return { ...expected, faultyRules: { ...rules, hint } }
 }
 
 /** Somebody may remove a real server on purpose. So those that have left only count if no other one remains. */
