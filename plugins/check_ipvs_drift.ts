@@ -1,4 +1,5 @@
 import { judgeDrift } from '../lib/checks/ipvs-drift/judge.ts'
+import { listDriftLabels } from '../lib/checks/ipvs-drift/labels.ts'
 import { driftIdle, driftOptions, validateDrift } from '../lib/checks/ipvs-drift/options.ts'
 import { driftRules } from '../lib/checks/ipvs-drift/rules.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
@@ -54,6 +55,7 @@ export const check: Check = {
       idle: driftIdle,
       isAboutItsHost: ({ table }) => table === undefined,
       gather: async (...given) => (await import('../lib/checks/ipvs-drift/gather.ts')).gatherDrift(...given),
+      listLabels: listDriftLabels,
       judge: judgeDrift,
     }),
   ],

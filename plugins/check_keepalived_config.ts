@@ -1,4 +1,4 @@
-import { judgeConfig } from '../lib/checks/keepalived-config/judge.ts'
+import { judgeConfig, listConfigLabels } from '../lib/checks/keepalived-config/judge.ts'
 import { configOptions, validateConfig } from '../lib/checks/keepalived-config/options.ts'
 import { rules } from '../lib/checks/keepalived-config/rules.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
@@ -49,6 +49,7 @@ export const check: Check = {
       isAboutItsHost: ({ copy }) => !copy,
       gather: async (...given) =>
         (await import('../lib/checks/keepalived-config/gather.ts')).gatherConfig(...given),
+      listLabels: listConfigLabels,
       judge: judgeConfig,
     }),
   ],

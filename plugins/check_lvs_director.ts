@@ -1,4 +1,5 @@
 import { judgeDirector } from '../lib/checks/lvs-director/judge.ts'
+import { listDirectorLabels } from '../lib/checks/lvs-director/labels.ts'
 import { directorIdle, directorOptions, validateDirector } from '../lib/checks/lvs-director/options.ts'
 import { directorRules, listDirectorRules } from '../lib/checks/lvs-director/rules.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
@@ -46,6 +47,7 @@ export const check: Check = {
       isLight: ({ hostname, config }) => hostname !== undefined && config === undefined,
       gather: async (...given) =>
         (await import('../lib/checks/lvs-director/gather.ts')).gatherDirector(...given),
+      listLabels: listDirectorLabels,
       judge: judgeDirector,
     }),
   ],

@@ -6,6 +6,7 @@ import {
   validateFailover,
 } from '../lib/cluster/site/options/failover-options.ts'
 import { judgeFailover } from '../lib/cluster/tell/failover-check.ts'
+import { listFailoverLabels } from '../lib/cluster/tell/labels.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
 import { mainOf } from '../lib/runtime/main.ts'
 import { parts } from './parts.ts'
@@ -29,6 +30,7 @@ export const check: Check = {
       validate: validateFailover,
       idle: failoverIdle,
       gather: async (...given) => (await import('../lib/cluster/gather.ts')).gatherFailover(parts, ...given),
+      listLabels: listFailoverLabels,
       judge: look => judgeFailover(makeCluster(look)),
     }),
   ],

@@ -1,4 +1,5 @@
 import { judgeRealServer } from '../lib/checks/lvs-realserver/judge.ts'
+import { listRealServerLabels } from '../lib/checks/lvs-realserver/labels.ts'
 import {
   realServerIdle,
   realServerOptions,
@@ -57,6 +58,7 @@ export const check: Check = {
       isLight: ({ hostname, config }) => hostname !== undefined && config === undefined,
       gather: async (...given) =>
         (await import('../lib/checks/lvs-realserver/gather.ts')).gatherRealServer(...given),
+      listLabels: listRealServerLabels,
       judge: judgeRealServer,
     }),
   ],

@@ -1,4 +1,5 @@
 import { judgeConflict } from '../lib/checks/vip-conflict/judge.ts'
+import { listConflictLabels } from '../lib/checks/vip-conflict/labels.ts'
 import { conflictIdle, conflictOptions, validateConflict } from '../lib/checks/vip-conflict/options.ts'
 import { conflictRules } from '../lib/checks/vip-conflict/rules.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
@@ -43,6 +44,7 @@ export const check: Check = {
       idle: conflictIdle,
       gather: async (...given) =>
         (await import('../lib/checks/vip-conflict/gather.ts')).gatherConflict(...given),
+      listLabels: listConflictLabels,
       judge: judgeConflict,
     }),
   ],

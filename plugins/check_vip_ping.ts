@@ -1,4 +1,5 @@
 import { judgePing } from '../lib/checks/vip-ping/judge.ts'
+import { listPingLabels } from '../lib/checks/vip-ping/labels.ts'
 import { pingIdle, pingOptions, validatePing } from '../lib/checks/vip-ping/options.ts'
 import { planFor } from '../lib/checks/vip-ping/plan.ts'
 import { pingRules } from '../lib/checks/vip-ping/rules.ts'
@@ -42,6 +43,7 @@ export const check: Check = {
       idle: pingIdle,
       isLight: ({ config }) => config === undefined,
       gather: async (...given) => (await import('../lib/checks/vip-ping/gather.ts')).gatherPing(...given),
+      listLabels: listPingLabels,
       judge: judgePing,
     }),
   ],

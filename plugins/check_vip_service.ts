@@ -8,6 +8,12 @@ import {
   judgeTcpService,
   judgeUdpService,
 } from '../lib/checks/vip-service/judge.ts'
+import {
+  listDnsLabels,
+  listHttpLabels,
+  listTcpLabels,
+  listUdpLabels,
+} from '../lib/checks/vip-service/labels.ts'
 import { rulesOfModes, serviceRules } from '../lib/checks/vip-service/rules.ts'
 import { tcpOptions, validateTcp } from '../lib/checks/vip-service/tcp/options.ts'
 import { udpDeclined, udpOptions, validateUdp } from '../lib/checks/vip-service/udp/options.ts'
@@ -52,6 +58,7 @@ export const check: Check = {
       isLight: ({ config }) => config === undefined,
       gather: async (...given) =>
         (await import('../lib/checks/vip-service/http/gather/gather.ts')).gatherHttp(...given),
+      listLabels: listHttpLabels,
       judge: judgeHttpService,
     }),
     defineMode({
@@ -73,6 +80,7 @@ export const check: Check = {
       isLight: ({ config }) => config === undefined,
       gather: async (...given) =>
         (await import('../lib/checks/vip-service/tcp/gather.ts')).gatherTcp(...given),
+      listLabels: listTcpLabels,
       judge: judgeTcpService,
     }),
     defineMode({
@@ -103,6 +111,7 @@ export const check: Check = {
       isLight: ({ config }) => config === undefined,
       gather: async (...given) =>
         (await import('../lib/checks/vip-service/dns/gather.ts')).gatherDns(...given),
+      listLabels: listDnsLabels,
       judge: judgeDnsService,
     }),
     defineMode({
@@ -129,6 +138,7 @@ export const check: Check = {
       isLight: ({ config }) => config === undefined,
       gather: async (...given) =>
         (await import('../lib/checks/vip-service/udp/gather.ts')).gatherUdp(...given),
+      listLabels: listUdpLabels,
       judge: judgeUdpService,
     }),
   ],

@@ -8,6 +8,7 @@ import { clusterIdle, clusterOptions, validateCluster } from '../lib/cluster/sit
 import { recallMemory, storeMemory } from '../lib/cluster/stored-memory.ts'
 import { judgeCertificates } from '../lib/cluster/tell/certificates.ts'
 import type { judgeCluster } from '../lib/cluster/tell/cluster-check.ts'
+import { listClusterLabels } from '../lib/cluster/tell/labels.ts'
 import { judgeOverload } from '../lib/cluster/tell/pager/hold.ts'
 import { judgeNumbered } from '../lib/cluster/tell/pager/numbered.ts'
 import type { Snapshot } from '../lib/cluster/wire/look.ts'
@@ -61,6 +62,7 @@ export const defineClusterCheck = (code: ClusterCode): Check => ({
         const cluster = code.makeCluster(certificates === 'ignore' ? ignoreExpiring(look) : look, states)
         return certificates === 'only' ? judgeCertificates(cluster) : code.judgeCluster(cluster, options)
       },
+      listLabels: listClusterLabels,
       judgeOverload,
       store: storeMemory,
       answer: (facts, { agent }) => (agent ? (facts.description ?? writeAnswer(facts)) : undefined),

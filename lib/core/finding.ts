@@ -270,6 +270,15 @@ export function withHost(finding: Finding, host: string): Finding {
   return { ...finding, about, children: finding.children.map(each => withHost(each, host)) }
 }
 
+/** Gives the metrics of one of several services their own labels. */
+export function prefixLabels(finding: Finding, prefix: string): Finding {
+  return {
+    ...finding,
+    metrics: finding.metrics.map(each => ({ ...each, label: prefix + each.label })),
+    children: finding.children.map(each => prefixLabels(each, prefix)),
+  }
+}
+
 /** For a part of a finding: its metrics are in the whole. */
 export function withoutMetrics(finding: Finding): Finding {
   return { ...finding, metrics: [], children: finding.children.map(withoutMetrics) }

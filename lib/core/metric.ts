@@ -23,6 +23,21 @@ export function judgeMetric(metric: Metric): State {
   return 'OK'
 }
 
+/** One metric for each label, in their order: the first measurement with this label, or else one without a value. */
+export function fillLabels(labels: readonly string[], measured: readonly Metric[]): Metric[] {
+  const byLabel = new Map(measured.toReversed().map(each => [each.label, each]))
+  return [...new Set(labels)].map(label => byLabel.get(label) ?? { label, value: undefined, unit: '' })
+}
+
+/**
+ * The items of the perfdata. Labels with `::` come last, because Icinga 2 puts the text before `::` in front of each later
+ * label that has no `::` itself.
+ */
+export function formatPerfdata(metrics: readonly Metric[]): string[] {
+  const rank = ({ label }: Metric): number => Number(label.includes('::'))
+  return metrics.toSorted((one, other) => rank(one) - rank(other)).map(formatMetric)
+}
+
 /** One perfdata item, `'label'=value[UOM];warn;crit;min;max`, without empty fields at its end. */
 export function formatMetric(metric: Metric): string {
   const value = isMeasured(metric.value) ? formatNumber(metric.value) + metric.unit : 'U'

@@ -3,7 +3,7 @@ import { cutLists, type Finding, metricsOf, statementsOf, worstFirst } from './f
 import { addPlace, type Folded, fold, longestFirstLine, separateBrackets, tidy } from './fold.ts'
 import { type Gap, mentionGaps, storeGap } from './gap.ts'
 import { formatSize } from './limits.ts'
-import { formatMetric, type Metric } from './metric.ts'
+import { formatPerfdata, type Metric } from './metric.ts'
 import { type Phrase, spell, spellBriefly } from './phrase.ts'
 import { showAction } from './show-command.ts'
 import { exitCodes, type State } from './state.ts'
@@ -29,14 +29,21 @@ export const nagiosBlock = 4_096
 const sentenceLimit = 400
 const lineLimit = 1_000
 /** Thousands of metrics must leave room for the problems. */
-export const perfdataLimit = 45_000
+export const perfdataLimit = 50_000
+/** The usual size of a perfdata item without its label. */
+const valueBytes = 12
 
 const colours = { OK: '32', ADVICE: '36', WARNING: '33', CRITICAL: '31', UNKNOWN: '35' } as const
 
 /** Renders the first line with all perfdata, then the tree, worst first. */
-export function renderText(finding: Finding, style: Style, facts?: unknown): string {
-  const items = metricsOf(finding).map(formatMetric)
-  const metrics = fitting(items, perfdataLimit)
+export function renderText(
+  finding: Finding,
+  style: Style,
+  facts?: unknown,
+  metrics: readonly Metric[] = metricsOf(finding),
+): string {
+  const left: number = countOmitted(metrics.map(({ label }) => label))
+  const items: string[] = formatPerfdata(metrics.slice(0, metrics.length - left))
   const { line, rest } = foldSentence(finding, style)
   const head = `${style.service} ${paint(finding.state, style)} - ${line}`
   const lines = [
@@ -45,10 +52,9 @@ export function renderText(finding: Finding, style: Style, facts?: unknown): str
     ...renderGaps(finding, style),
     ...(finding.notes ?? []).map(note => `note: ${shorten(clean(note), lineLimit)}`),
   ]
-  const left = items.length - metrics.length
   if (left > 0)
     lines.unshift(`${left} metrics are missing here: the limit for perfdata is ${formatSize(perfdataLimit)}`)
-  const first: string = metrics.length === 0 ? head : `${head} | ${metrics.join(' ')}`
+  const first: string = items.length === 0 ? head : `${head} | ${items.join(' ')}`
   if (finding.memory !== undefined) {
     const isSafe: boolean = Buffer.byteLength([first, ...lines, finding.memory].join('\n')) < nagiosBlock
     lines.splice(isSafe ? lines.length : 0, 0, finding.memory)
@@ -57,16 +63,16 @@ export function renderText(finding: Finding, style: Style, facts?: unknown): str
   return join(first, lines)
 }
 
-/** The number of these metrics that a text would lack. */
-export function countOmitted(metrics: readonly Metric[]): number {
-  return metrics.length - fitting(metrics.map(formatMetric), perfdataLimit).length
+/** The number of labels that do not fit into the perfdata. It ignores the values, so each run omits the same labels. */
+export function countOmitted(labels: readonly string[]): number {
+  return labels.length - fitting(labels, perfdataLimit, valueBytes).length
 }
 
-/** The first items that fit. Half an item would be read as a wrong value. */
-function fitting(items: readonly string[], limit: number): readonly string[] {
+/** The first items that fit. Half an item would be read as a wrong value. @param extra bytes for each item */
+function fitting(items: readonly string[], limit: number, extra = 1): readonly string[] {
   let size = 0
   const end = items.findIndex(item => {
-    size += Buffer.byteLength(item) + 1
+    size += Buffer.byteLength(item) + extra
     return size > limit
   })
   return end < 0 ? items : items.slice(0, end)
@@ -82,13 +88,14 @@ export function renderJson(
   finding: Finding,
   about: Readonly<Record<string, unknown>>,
   facts?: unknown,
+  metrics: readonly Metric[] = metricsOf(finding),
 ): string {
   const result = {
     ...about,
     state: finding.state,
     exitCode: exitCodes[finding.state],
     text: renderSentence(finding),
-    perfdata: metricsOf(finding).map(formatMetric),
+    perfdata: formatPerfdata(metrics),
     finding: publish(finding),
     facts,
   }

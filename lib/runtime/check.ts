@@ -54,6 +54,13 @@ export interface Mode<T extends Table, Facts> {
   gather(options: Given<T>, probes: Probes, deadline: Deadline): Promise<Facts>
   /** Judges the facts, without a clock or I/O. */
   judge(facts: Facts, options: Given<T>): Finding
+  /**
+   * The labels of the perfdata, in their order. The metrics of the finding only fill in the values. PNP4Nagios stores values
+   * by position, so only the options and the configuration may decide, and a new label goes to the end.
+   * @param facts undefined if the check has not finished
+   * @returns none if the configuration that names the labels is unknown
+   */
+  listLabels?(options: Given<T>, facts?: Facts): readonly string[]
   /** Replaces the finding that this host was too busy for a result. */
   judgeOverload?(finding: Finding, options: Given<T>): Finding
   /** Keeps a part of the verdict for the next run, and returns the rest. */

@@ -1,6 +1,7 @@
 import type { Hint } from '../core/action.ts'
 import { type Finding, metricsOf, override, state, statementsOf, withHost } from '../core/finding.ts'
 import type { Gap } from '../core/gap.ts'
+import { fillLabels } from '../core/metric.ts'
 import { advise } from '../core/nearest.ts'
 import { say } from '../core/phrase.ts'
 import { checkFamilies, listSamples, renderPrometheus } from '../core/prometheus.ts'
@@ -446,12 +447,13 @@ export function present(call: Call, examined: Examined, surroundings?: Surroundi
     }
   }
   const facts = values.verbose > 2 ? examined.facts : undefined
+  const perfdata = mode.listLabels && fillLabels(mode.listLabels(values, examined.facts), metricsOf(finding))
   if (values.output === 'json') {
     // Not imported: it would slow down each start.
     const located = mode.isAboutItsHost?.(values)
       ? withHost(finding, process.getBuiltinModule('node:os').hostname())
       : finding
-    return { exitCode, stdout: renderJson(located, { check: check.name, version }, facts) }
+    return { exitCode, stdout: renderJson(located, { check: check.name, version }, facts, perfdata) }
   }
   const style = {
     service: check.service,
@@ -459,7 +461,7 @@ export function present(call: Call, examined: Examined, surroundings?: Surroundi
     colour: surroundings?.colour === true,
     isTerminal: surroundings?.isTerminal,
   }
-  return { exitCode, stdout: renderText(finding, style, facts) }
+  return { exitCode, stdout: renderText(finding, style, facts, perfdata) }
 }
 
 export function unknownCheck(name: string, names: readonly string[], noun = 'check'): Result {

@@ -7,8 +7,9 @@ import { levelOf, metricsOf, statementsOf, withoutMetrics, worstFirst } from '..
 import { type PublishedFinding, renderText } from '../../lib/core/render.ts'
 import type { State } from '../../lib/core/state.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
-import type { Check } from '../../lib/runtime/check.ts'
+import type { AnyMode, Check } from '../../lib/runtime/check.ts'
 import { readCall, run } from '../../lib/runtime/run.ts'
+import { completeCall, expectStableLabels } from '../checks/contract/stable-labels.ts'
 import { describeKinds } from '../lab/fixes/kinds.ts'
 import { describeLabels } from '../releases/labels.ts'
 import { listFlaws } from './hint.ts'
@@ -44,8 +45,10 @@ export type Scenarios = Readonly<Record<string, Scenario>>
  */
 export function testScenarios(check: Check, folder: string, scenarios: Scenarios): void {
   // Some scenarios wait for a second look. So each runs only once, and several run at the same time.
-  const judged = new Map<Scenario, Promise<PublishedFinding>>()
-  const judgeOnce = (scenario: Scenario) => judged.getOrInsertComputed(scenario, () => judge(check, scenario))
+  const results = new Map<Scenario, Promise<JsonResult>>()
+  const runOnce = (scenario: Scenario) =>
+    results.getOrInsertComputed(scenario, () => runScenario(check, scenario))
+  const judgeOnce = async (scenario: Scenario) => (await runOnce(scenario)).finding
 
   describe('scenarios', () => {
     test.concurrent.each(Object.entries(scenarios))('%s', async (_, scenario) => {
@@ -82,6 +85,15 @@ export function testScenarios(check: Check, folder: string, scenarios: Scenarios
           `${scenario.argv}`,
         ).toEqual([])
       }
+    })
+
+    test('one call with one configuration prints the same labels in each state', async () => {
+      const runs = Object.entries(scenarios).map(async ([title, scenario]) => {
+        const { facts } = await runOnce(scenario)
+        const argv: string[] = completeCall(check, scenario.argv ?? [], facts)
+        return { ...(await runScenario(check, { argv, facts })), title, argv }
+      })
+      expectStableLabels(check, await Promise.all(runs))
     })
 
     test('a rule with the basis risk or lint claims no harm to clients', async () => {
@@ -150,13 +162,31 @@ export function savedScenarios({ name }: Check): Scenarios {
   )
 }
 
-/** The finding of a check for a scenario. The check parses its real command line. */
-export async function judge(
+/** The finding of a check for a scenario. */
+export async function judge(check: Check, scenario: Omit<Scenario, 'state'>): Promise<PublishedFinding> {
+  return (await runScenario(check, scenario)).finding
+}
+
+/** The output of `--output json`, with the facts that the check has judged. */
+export interface JsonResult {
+  readonly finding: PublishedFinding
+  readonly perfdata: readonly string[]
+  readonly facts: unknown
+  readonly omitted?: readonly string[]
+}
+
+/** The result of a check for a scenario. The check parses its real command line. */
+export async function runScenario(
   check: Check,
   { argv = [], facts, probes = deafProbes }: Omit<Scenario, 'state'>,
-): Promise<PublishedFinding> {
-  const modes = check.modes.map(mode =>
-    facts === undefined ? mode : { ...mode, validate: undefined, gather: () => Promise.resolve(facts) },
+): Promise<JsonResult> {
+  let gathered: unknown
+  const modes = check.modes.map(
+    (mode): AnyMode => ({
+      ...mode,
+      validate: facts === undefined ? mode.validate : undefined,
+      gather: async (...given) => (gathered = facts ?? (await mode.gather(...given))),
+    }),
   ) as unknown as Check['modes']
   const words = [...argv, '--output', 'json']
   const result = await run({ ...check, modes }, words, new AbortController().signal, {
@@ -164,7 +194,7 @@ export async function judge(
     colour: false,
   })
   if (!result.stdout.startsWith('{')) throw new Error(result.stdout)
-  return JSON.parse(result.stdout).finding
+  return { ...JSON.parse(result.stdout), facts: gathered }
 }
 
 function listRules({ rule, children }: PublishedFinding): string[] {

@@ -27,6 +27,7 @@ import { findFailedHosts, judgeHosts } from './health/judge/failed-hosts.ts'
 import { attachHealth } from './health/judge/reasons.ts'
 import { judgeIgnored } from './health/judge/still-used.ts'
 import { judgeErrors, judgeNothing, judgeRulesFile, reportExcess, reportUnreadable } from './inputs/judge.ts'
+import { listDriftLabels } from './labels.ts'
 import { judgeLoad, judgeSize } from './load/judge.ts'
 import { measureLoad } from './load/metrics.ts'
 import { listReadings } from './load/readings.ts'
@@ -92,7 +93,7 @@ function judgeFacts(facts: DriftFacts, options: DriftOptions): Finding {
   }
   const ofLoad = measureLoad(drift.services, readings, table.value, facts.load, options)
   const metrics = [...metricsOf(drift, table.value, globals.length, options), ...ofLoad]
-  if (ofLoad.length > 0) findings.push(...judgeSize(metrics))
+  if (ofLoad.length > 0) findings.push(...judgeSize(listDriftLabels(options, facts)))
   const compared: string | undefined = expected.value.origin === 'table' ? undefined : config
   const summary = summarize(drift.services, findings, compared, table.value)
   const observed: Observed = {

@@ -9,7 +9,7 @@ import { type DriftOptions, driftOptions } from './options.ts'
  * @param globals the number of differences in the settings of the whole of IPVS
  */
 export function metricsOf(
-  { services, strays }: Drift,
+  { services, strays }: Pick<Drift, 'services' | 'strays'>,
   table: TableFacts,
   globals: number,
   options: DriftOptions,

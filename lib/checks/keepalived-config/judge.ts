@@ -58,15 +58,24 @@ function metricsOf(reading: ConfigReading, findings: readonly Finding[]): Metric
       (sum, [rule, number]) => sum + (stateOf(rule as ConfigRuleId) === expected ? number - 1 : 0),
       0,
     )
-  const values = {
-    errors: countOf('CRITICAL'),
-    warnings: countOf('WARNING'),
-    advice: countOf('advice'),
-    files: reading.files,
-    lines: reading.lines,
-    vrrp_instances: reading.instances,
-    virtual_servers: reading.virtualServers,
-    real_servers: reading.realServers,
-  }
-  return Object.entries(values).map(([label, value]) => ({ label, value, unit: '', min: 0 }))
+  const { files, lines, instances, virtualServers, realServers } = reading
+  const problems: number[] = (['CRITICAL', 'WARNING', 'advice'] as const).map(countOf)
+  const values: number[] = [...problems, files, lines, instances, virtualServers, realServers]
+  return labels.map((label, at) => ({ label, value: values[at], unit: '', min: 0 }))
+}
+
+const labels = [
+  'errors',
+  'warnings',
+  'advice',
+  'files',
+  'lines',
+  'vrrp_instances',
+  'virtual_servers',
+  'real_servers',
+]
+
+/** The perfdata labels of check_keepalived_config. */
+export function listConfigLabels({ backup }: ConfigGiven): string[] {
+  return backup === undefined ? labels : [...labels, 'backup_age']
 }

@@ -41,7 +41,7 @@ export function summarize(judged: Judged): Finding {
     ...load,
     countMetric('vips', vips.length),
     countMetric('vips_bound', hasRoutes ? active : undefined),
-    ...(notOnLo > 0 ? [countMetric('vips_not_on_lo', notOnLo)] : []),
+    countMetric('vips_not_on_lo', hasRoutes ? notOnLo : undefined),
     countMetric('services', services),
     countMetric('services_listening', sockets && open),
     ...(usesGatewayVip === undefined ? [] : [countMetric('gateway_is_vip', Number(usesGatewayVip))]),

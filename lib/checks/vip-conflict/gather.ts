@@ -15,7 +15,7 @@ import { listenForVips } from './adverts/gather.ts'
 import { findMacs, identifyHosts, listKnownHosts } from './answers/gather.ts'
 import { allVipsOf, type ConflictFacts, type VipFacts } from './facts.ts'
 import type { RequestContext } from './gather-context.ts'
-import type { ConflictOptions } from './options.ts'
+import { type ConflictOptions, listVips, selectFamily } from './options.ts'
 import { mapSideBySide, planRound } from './plan.ts'
 import { askForVip } from './requests/gather/ask.ts'
 import { readConfigFiles } from './requests/gather/config-files.ts'
@@ -120,16 +120,6 @@ function explainNamespace(namespace: string, { config = '' }: ConflictOptions): 
     fix('Run the check there', command),
     orElse(fix('Use -I with an interface in the network of the VIPs')),
   ])
-}
-
-/** The VIPs of the command line, then those of --config, each once. */
-function listVips(options: ConflictOptions, configured: readonly string[]): string[] {
-  return selectFamily([...new Set([...options.hostname, ...configured])], options)
-}
-
-function selectFamily(vips: readonly string[], options: ConflictOptions): string[] {
-  const family = chosenFamily(options)
-  return vips.filter(each => family === undefined || familyOf(each) === family)
 }
 
 /** Only a director knows whether ARP or a router brings it the packets for a VIP. */

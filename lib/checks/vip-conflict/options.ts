@@ -168,3 +168,13 @@ function validateTime({ hostname, count: requests, listen, timeout }: ConflictOp
   if (listen === undefined || listen + 1 <= timeout) return undefined
   return `-t: ${timeout} s is too short for --listen ${listen}, use -t ${listen + 2}`
 }
+
+/** The VIPs of the command line, then those of --config, each once. */
+export function listVips(options: ConflictOptions, configured: readonly string[]): string[] {
+  return selectFamily([...new Set([...options.hostname, ...configured])], options)
+}
+
+export function selectFamily(vips: readonly string[], options: ConflictOptions): string[] {
+  const family = chosenFamily(options)
+  return vips.filter(each => family === undefined || familyOf(each) === family)
+}

@@ -1,7 +1,6 @@
 import { type Action, elsewhere, fix, look } from '../../core/action.ts'
 import { type About, type Extras, type Finding, metricsOf } from '../../core/finding.ts'
 import { groupAlike } from '../../core/group-alike.ts'
-import type { Metric } from '../../core/metric.ts'
 import { askingHost, say } from '../../core/phrase.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { joinWords } from '../../core/text.ts'
@@ -102,10 +101,7 @@ export function suspectOwnHost(hop: FirstHop | undefined): Action | undefined {
 }
 
 /** One statement for all targets behind the same wrong route, router or entry. */
-export function reportOwnNetwork(
-  targets: readonly TargetFacts[],
-  measure: (target: TargetFacts) => readonly Metric[],
-): Finding[] {
+export function reportOwnNetwork(targets: readonly TargetFacts[]): Finding[] {
   const nameCause = ({ firstHop }: TargetFacts) =>
     `${firstHop?.lack} ${firstHop?.route?.gateway} ${firstHop?.route?.device} ${firstHop?.isHeld} ${firstHop?.macs}`
   return groupAlike(targets, nameCause).flatMap(alike => {
@@ -113,9 +109,8 @@ export function reportOwnNetwork(
     const blame = blameOwnHost(first.firstHop)
     if (blame === undefined) return []
     const more = others.length === 0 ? '' : ` (also for ${joinWords(others.map(({ target }) => target))})`
-    const metrics = alike.flatMap(measure)
     const about = { vips: alike.map(addressOf) }
-    return [report('own-network', blame.text + more, { about, actions: blame.hint, metrics })]
+    return [report('own-network', blame.text + more, { about, actions: blame.hint })]
   })
 }
 

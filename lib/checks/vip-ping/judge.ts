@@ -31,13 +31,12 @@ export function judgePing({ problem, targets }: PingFacts, thresholds: PingOptio
   const unreached = targets.filter(({ firstHop }) => blameOwnHost(firstHop) !== undefined)
   const others = targets.filter(each => !own.includes(each) && !unreached.includes(each))
   const prefixOf = ({ target }: TargetFacts) => (targets.length === 1 ? '' : `${target}_`)
-  const leaveOut = (each: TargetFacts) => measureAnswer(undefined, thresholds, prefixOf(each))
   const itself = reportAskedItself(
     own.flatMap(each => each.own ?? []),
     'the ping did not leave it',
-    { about: { vips: own.map(addressOf) }, metrics: own.flatMap(leaveOut) },
+    { about: { vips: own.map(addressOf) } },
   )
-  const unasked = [...(own.length === 0 ? [] : [itself]), ...reportOwnNetwork(unreached, leaveOut)]
+  const unasked = [...(own.length === 0 ? [] : [itself]), ...reportOwnNetwork(unreached)]
   const asked = others.map(each =>
     adviseNext(judgeTarget(each, thresholds, { vips: [addressOf(each)] }, prefixOf(each)), targets),
   )

@@ -22,8 +22,8 @@ export interface ServiceFacts<Attempt> {
   readonly problem?: Failure
   readonly vip: readonly Attempt[]
   readonly realServers: readonly Attempt[]
-  /** So many further real servers were not asked, because the others took too long. */
-  readonly skipped?: number
+  /** The endpoints of further real servers that were not asked, because the others took too long. */
+  readonly skipped?: readonly string[]
   /** Further connections through the VIP that only read the certificate: a real server may have another one. */
   readonly certificates?: readonly Attempt[]
   /** This host has the VIP itself: the connections did not leave it. */

@@ -1,5 +1,5 @@
 import { isOfLoopback } from '../../core/address.ts'
-import type { Endpoint } from '../../core/endpoint.ts'
+import { type Endpoint, formatEndpoint } from '../../core/endpoint.ts'
 import { type Deadline, remaining, withinSeconds } from '../../probe/deadline.ts'
 import type { FirstHop } from '../../probe/host/first-hop.ts'
 import { resolve } from '../../probe/net/resolve.ts'
@@ -59,7 +59,9 @@ export async function askService<Attempt extends Conversation>(
   return {
     vip: throughVip,
     realServers,
-    skipped: listed.value.length - realServers.length || undefined,
+    skipped: listed.value
+      .slice(realServers.length)
+      .map(({ host, port = vip.port }) => formatEndpoint(host, port)),
     certificates: isSampled ? certificates : undefined,
     own,
     firstHop: throughVip.every(isUnheard) ? firstHop : undefined,

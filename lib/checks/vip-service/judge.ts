@@ -1,6 +1,6 @@
 import { familyOf, parseAddress } from '../../core/address.ts'
 import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
-import { type About, type Finding, group, override, statementsOf } from '../../core/finding.ts'
+import { type About, type Finding, group, override, prefixLabels, statementsOf } from '../../core/finding.ts'
 import type { RequestResult } from '../../core/observed.ts'
 import { say } from '../../core/phrase.ts'
 import { formatService } from '../../core/service.ts'
@@ -66,7 +66,7 @@ export function judgeDnsService(facts: DnsFacts, options: DnsGiven): Finding {
   const protocol = options.transport === 'tcp' ? 'TCP' : 'UDP'
   const first = judgeService({ ...vip, protocol }, facts, expected, judgeDns)
   if (facts.overTcp === undefined) return first
-  const second = prefixLabels('tcp_', judgeService(vip, facts.overTcp, expected, judgeDns))
+  const second = prefixLabels(judgeService(vip, facts.overTcp, expected, judgeDns), 'tcp_')
   const isWell = first.state === 'OK' && second.state === 'OK'
   const text = isWell
     ? say`over UDP and TCP, ${second.text}`
@@ -80,14 +80,6 @@ function mentionTcp(finding: Finding): Finding {
     ...finding,
     text: say`over TCP, ${text}`,
     children: kind === 'group' ? children.map(mentionTcp) : children,
-  }
-}
-
-function prefixLabels(prefix: string, finding: Finding): Finding {
-  return {
-    ...finding,
-    metrics: finding.metrics.map(each => ({ ...each, label: prefix + each.label })),
-    children: finding.children.map(each => prefixLabels(prefix, each)),
   }
 }
 
@@ -135,7 +127,7 @@ function judgeService<Attempt extends Conversation, Options extends ServiceOptio
   const whole: Finding =
     realServers.length === 0
       ? finding
-      : judgeRealServers({ ...vip, finding, verdicts: asked, ...way }, direct, options, skipped)
+      : judgeRealServers({ ...vip, finding, verdicts: asked, ...way }, direct, options, skipped?.length)
   return { ...whole, observed: { requests: [observeRequest(override(finding, states), asked, direct)] } }
 }
 

@@ -125,7 +125,6 @@ function metricsOf({ cluster, causes, alarms }: Summary, { about }: ClusterOptio
   ]
 }
 
-/** The labels never change, because some graphs cannot add one later. */
 function listTrafficMetrics(cluster: Cluster): Metric[] {
   const { requests, connections } = measureCluster(cluster)
   const { perSecond, failedShare, ms } = requests ?? {}

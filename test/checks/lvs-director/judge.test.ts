@@ -1,11 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { look } from '../../../lib/core/action.ts'
 import { metricsOf } from '../../../lib/core/finding.ts'
-import { formatMetric } from '../../../lib/core/metric.ts'
 import type { GlobalModel } from '../../../lib/parsers/keepalived/model.ts'
 import { success } from '../../../lib/probe/outcome.ts'
 import { check } from '../../../plugins/check_lvs_director.ts'
-import { judge, type Scenario, savedScenarios, testScenarios } from '../../support/scenario.ts'
+import { judge, runScenario, type Scenario, savedScenarios, testScenarios } from '../../support/scenario.ts'
 import { problemsOf } from '../../support/verdict.ts'
 import {
   backup,
@@ -137,11 +136,11 @@ test('a log that nobody writes: nothing is said about the errors in it', async (
     text: 'the file system of /var/log is full',
     hint: [look('Find out what fills it', 'df -h /var/log')],
   }
-  const finding = await judge(check, { facts: master(logged({ silence })) })
+  const { finding, perfdata } = await runScenario(check, { facts: master(logged({ silence })) })
   const texts = finding.children.map(({ text }) => text).join('\n')
   expect(texts).toContain('/var/log is full')
   expect(texts).not.toMatch(/no errors|changed its role/)
-  expect(metricsOf(finding).map(formatMetric)).toContain('transitions=U;4;;0')
+  expect(perfdata).toContain('transitions=U')
 })
 
 describe('no problem', () => {

@@ -51,6 +51,7 @@ test('performance data', async () => {
     ['load15', 0.04],
     ['vips', 2],
     ['vips_bound', 1],
+    ['vips_not_on_lo', 0],
     ['services', 2],
     ['services_listening', 2],
   ])

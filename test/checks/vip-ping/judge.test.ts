@@ -1,15 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import type { TargetFacts } from '../../../lib/checks/vip-ping/facts.ts'
 import { fix } from '../../../lib/core/action.ts'
-import type { Finding } from '../../../lib/core/finding.ts'
-import { metricsOf } from '../../../lib/core/finding.ts'
-import { formatMetric, type Metric } from '../../../lib/core/metric.ts'
 import { explainPingError } from '../../../lib/parsers/ping/trouble.ts'
 import type { OwnAddress } from '../../../lib/probe/host/own-address.ts'
 import type { PingReply } from '../../../lib/probe/net/ping.ts'
 import { type Failure, failure, success } from '../../../lib/probe/outcome.ts'
 import { check } from '../../../plugins/check_vip_ping.ts'
-import { judge, testScenarios } from '../../support/scenario.ts'
+import { judge, runScenario, testScenarios } from '../../support/scenario.ts'
 import { firstHops } from './first-hops.ts'
 import { good, silent, vip } from './replies.ts'
 
@@ -146,7 +143,9 @@ testScenarios(check, import.meta.dirname, {
     names: ['192.0.2.11'],
   },
   'one target has no address, one is silent': {
-    facts: { targets: [...complains('ping: x: Name or service not known').targets, answers(silent)] },
+    facts: {
+      targets: [...complains('ping: x: Name or service not known').targets, answers(silent, '192.0.2.11')],
+    },
     state: 'CRITICAL',
     rules: ['no-reply', 'name-not-resolved'],
   },
@@ -274,7 +273,7 @@ describe('performance data', () => {
   })
 
   const metricsFor = async (...targets: TargetFacts[]) =>
-    perfdataOf(await judge(check, { facts: { targets } }))
+    (await runScenario(check, { argv: targets.map(({ target }) => target), facts: { targets } })).perfdata
 
   test('one target: thresholds, limits and no prefix', async () => {
     expect(await metricsFor(answers(good))).toEqual([
@@ -310,7 +309,3 @@ describe('performance data', () => {
     )
   })
 })
-
-function perfdataOf(finding: Finding): string[] {
-  return metricsOf(finding).map((metric: Metric) => formatMetric(metric))
-}

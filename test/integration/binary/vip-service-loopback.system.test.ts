@@ -74,7 +74,10 @@ describe('on this host', () => {
       const output = await check(on({ host: '127.0.0.1', port }))
       expect(output.verdict).toBe('CRITICAL 2 refused')
       expect(output.sentence).toContain(`127.0.0.1:${port}`)
-      expect(output.perfdata).toMatchObject([{ label: 'time', value: undefined, max: 10 }])
+      expect(output.perfdata).toMatchObject([
+        { label: 'time', value: undefined, max: 10 },
+        { label: 'size', value: undefined },
+      ])
     })
 
     test('unknown: without the credentials, no request is sent', async () => {

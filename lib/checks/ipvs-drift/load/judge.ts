@@ -1,7 +1,7 @@
 import { fix, look } from '../../../core/action.ts'
 import { type Finding, joinAlike, withoutMetrics } from '../../../core/finding.ts'
 import { formatSize } from '../../../core/limits.ts'
-import { judgeMetric, type Metric } from '../../../core/metric.ts'
+import { judgeMetric } from '../../../core/metric.ts'
 import { hostAt, say } from '../../../core/phrase.ts'
 import { countOmitted, perfdataLimit } from '../../../core/render.ts'
 import { count } from '../../../core/text.ts'
@@ -72,8 +72,8 @@ function judgeUnknown(table: TableFacts, load: LoadFacts | undefined, options: D
   return [report('connections-unknown', doubt, { actions: hint })]
 }
 
-/** @param all the metrics of the whole result */
-export function judgeSize(all: readonly Metric[]): Finding[] {
+/** @param all the labels of the perfdata */
+export function judgeSize(all: readonly string[]): Finding[] {
   const omitted: number = countOmitted(all)
   if (omitted === 0) return []
   const text = `the output omits ${omitted} of ${count(all.length, 'metric')}: more than ${formatSize(perfdataLimit)} of perfdata would not fit into NRPE`

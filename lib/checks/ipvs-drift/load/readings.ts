@@ -28,13 +28,18 @@ export function listAllServers({ expected, pairs, strays, sorry }: ServiceDrift)
     address: real.address,
     found: pairs[at]?.found,
   }))
-  // A sorry server may share its entry with a real server.
   const others = [...strays, ...(sorry ? [sorry] : [])].map(found => ({
     name: nameOf(found),
     address: found.address,
     found,
   }))
-  return [...new Map([...configured, ...others].map(each => [each.name, each])).values()]
+  // A sorry server may share its entry with a real server.
+  const byName = new Map<string, ListedServer>([...configured, ...others].map(each => [each.name, each]))
+  if (expected.sorry) {
+    const { name, real } = expected.sorry
+    byName.getOrInsert(name, { name, address: real.address, found: undefined })
+  }
+  return [...byName.values()]
 }
 
 export function listReadings(

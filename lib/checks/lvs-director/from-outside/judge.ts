@@ -18,14 +18,17 @@ export function judgeRemote(facts: RemoteFacts, { hostname = 'the director' }: D
   const isUnresolved: boolean = [facts.ping, facts.connection].every(
     each => each === undefined || (!each.ok && each.kind === 'unresolved'),
   )
-  return { ...finding, observed: { ...finding.observed, answersPing, isUnresolved } }
+  return {
+    ...finding,
+    metrics: metricsOf(facts),
+    observed: { ...finding.observed, answersPing, isUnresolved },
+  }
 }
 
 function judgeHost(facts: RemoteFacts, host: string): Finding {
   const { ping, connection, port, firstHop } = facts
-  const metrics = metricsOf(facts)
   const rta = ping.ok && ping.value.rta !== undefined ? ` (${formatNumber(ping.value.rta)} ms)` : ''
-  if (connection === undefined) return state('OK', `${host} answers ping${rta}`, { metrics })
+  if (connection === undefined) return state('OK', `${host} answers ping${rta}`)
   const about = { host: parseAddress(host)?.text ?? host }
   const name = hostAt(about.host, host)
   const answersPing = ping.ok && ping.value.received > 0
@@ -36,14 +39,14 @@ function judgeHost(facts: RemoteFacts, host: string): Finding {
     return report('cannot-ask', say`cannot check ${name}: ${each.text}`, facts)
   })
   if (!answersPing && !connection.ok && !refuses) {
-    if (notAsked[0] !== undefined) return { ...notAsked[0], metrics }
+    if (notAsked[0] !== undefined) return notAsked[0]
     const blame =
       !ping.ok && ping.kind === 'unreachable'
         ? { text: say`${name} could not be pinged: ${ping.text}`, hint: ping.hint }
         : blameOwnHost(firstHop)
     if (blame !== undefined)
-      return report('cannot-ask', blame.text, { variant: 'own-network', about, actions: blame.hint, metrics })
-    const silence = { about, values: { port, reason: connection.kind }, metrics }
+      return report('cannot-ask', blame.text, { variant: 'own-network', about, actions: blame.hint })
+    const silence = { about, values: { port, reason: connection.kind } }
     if (firstHop?.answersArp === true) {
       const text = say`${name} answers ARP, but neither ping nor port ${port} (${connection.text})`
       const actions = [
@@ -67,8 +70,8 @@ function judgeHost(facts: RemoteFacts, host: string): Finding {
     ...notAsked,
   ]
   const [first, ...others] = problems
-  if (first === undefined) return state('OK', `${host} answers ping${rta}, port ${port} is open`, { metrics })
-  return others.length === 0 ? { ...first, metrics } : group(`${host} is up`, problems, { metrics })
+  if (first === undefined) return state('OK', `${host} answers ping${rta}, port ${port} is open`)
+  return others.length === 0 ? first : group(`${host} is up`, problems)
 }
 
 const checkFilter = elsewhere(look('On the director, check the packet filter', 'nft list ruleset'))

@@ -8,7 +8,7 @@ import { gatherHttp } from '../../vip-service/http/gather/gather.ts'
 import { askTcp } from '../../vip-service/tcp/gather.ts'
 import type { RemoteFacts } from '../facts.ts'
 import type { RealServerOptions } from '../options.ts'
-import { httpOptionsOf, pagePort, pingOptionsOf } from './options.ts'
+import { httpOptionsOf, pingOptionsOf, portsToAsk } from './options.ts'
 
 /** Asks a real server itself, not through the directors: ping, TCP ports and a page, all at once. */
 export async function gatherRemote(
@@ -34,10 +34,4 @@ export async function gatherRemote(
   const connection = page?.firstConnection ?? page?.connection ?? ports[0]?.connection
   const address = reply?.answer.ok ? reply.answer.value.address : connection?.address
   return { ping: reply, ports, page, own: await findAskedVip(address, probes, deadline) }
-}
-
-/** A page needs a connection as well: its port is not asked twice. */
-function portsToAsk(options: RealServerOptions): number[] {
-  const ports = [...new Set(options.port.map(({ port }) => port))]
-  return options.url === undefined ? ports : ports.filter(port => port !== pagePort(options))
 }

@@ -1,5 +1,5 @@
 import { parseAddress } from '../../../core/address.ts'
-import { type Finding, group } from '../../../core/finding.ts'
+import { type Finding, group, prefixLabels } from '../../../core/finding.ts'
 import { joinPhrases } from '../../../core/phrase.ts'
 import { joinWords, plural } from '../../../core/text.ts'
 import { judgeTarget } from '../../vip-ping/judge.ts'
@@ -25,19 +25,20 @@ function judgeHost(facts: RemoteFacts, options: RealServerOptions): Finding {
   const host = facts.ping && judgeTarget(facts.ping, pingOptionsOf(options), about)
   const ports = facts.ports.map(attempt => {
     const port = Number(attempt.endpoint.split(':').at(-1))
-    return { port, finding: label(judgeTcp(attempt, tcpOptionsOf(options), about).finding, `port${port}_`) }
+    return {
+      port,
+      finding: prefixLabels(judgeTcp(attempt, tcpOptionsOf(options), about).finding, `port${port}_`),
+    }
   })
-  const page = facts.page && label(judgeHttp(facts.page, httpOptionsOf(options), about).finding, 'http_')
+  const page =
+    facts.page && prefixLabels(judgeHttp(facts.page, httpOptionsOf(options), about).finding, 'http_')
   const services = ports.map(({ finding }) => finding).concat(page ?? [])
   const isAlive = facts.ports
     .concat(facts.page ?? [])
     .some(({ trouble }) => trouble === undefined || trouble.kind === 'refused')
   // If the host is down or cannot be asked, its services are no problems of their own.
-  if ((host?.state === 'CRITICAL' || host?.rule === 'own-network') && services.length > 0 && !isAlive) {
-    const metrics = [host, ...services].flatMap(each => each.metrics)
-    const children = services.map(each => ({ ...each, metrics: [] }))
-    return { ...host, metrics, children: [...host.children, ...children] }
-  }
+  if ((host?.state === 'CRITICAL' || host?.rule === 'own-network') && services.length > 0 && !isAlive)
+    return { ...host, children: [...host.children, ...services] }
   const all = [...(host === undefined ? [] : [host]), ...services]
   const [only] = all
   if (only !== undefined && all.length === 1) return only
@@ -48,9 +49,4 @@ function judgeHost(facts: RemoteFacts, options: RealServerOptions): Finding {
     ...(page?.state === 'OK' ? [page.text] : []),
   ]
   return group(joinPhrases(words, ', ') || `${hostname} does not answer`, all)
-}
-
-/** Several services have the same metrics: each gets its own labels. */
-function label(finding: Finding, prefix: string): Finding {
-  return { ...finding, metrics: finding.metrics.map(each => ({ ...each, label: prefix + each.label })) }
 }

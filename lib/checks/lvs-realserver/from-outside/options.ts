@@ -31,6 +31,12 @@ export function httpOptionsOf(options: RealServerOptions): HttpGiven {
   }
 }
 
-export function pagePort({ port, ssl }: RealServerOptions): number {
+function pagePort({ port, ssl }: RealServerOptions): number {
   return port[0]?.port ?? (ssl ? 443 : 80)
+}
+
+/** The ports that only get a connection. A page needs a connection as well: its port is not asked twice. */
+export function portsToAsk(options: RealServerOptions): number[] {
+  const ports = [...new Set(options.port.map(({ port }) => port))]
+  return options.url === undefined ? ports : ports.filter(port => port !== pagePort(options))
 }

@@ -1,6 +1,6 @@
 import { type Action, fix } from '../../../core/action.ts'
 import { parseEndpoint } from '../../../core/endpoint.ts'
-import { type Finding, group, withoutMetrics } from '../../../core/finding.ts'
+import { type Finding, group } from '../../../core/finding.ts'
 import { say } from '../../../core/phrase.ts'
 import type { Failure, FailureKind } from '../../../probe/outcome.ts'
 import type { Conversation, HttpAttempt, TcpAttempt } from '../facts.ts'
@@ -74,8 +74,7 @@ export function judgeFailure(
   if (failed.rule === 'certificate-untrusted' && isExpired)
     return { finding: { ...certificate, metrics }, reason }
   if (certificate.state === 'OK') return { finding: { ...failed, metrics }, reason }
-  const both = [failed, certificate].map(withoutMetrics)
-  return { finding: group('the connection and its certificate', both, { metrics }), reason }
+  return { finding: group('the connection and its certificate', [failed, certificate]), reason }
 }
 
 /** What to do if the server seems to take the header of the PROXY protocol for an invalid request. */

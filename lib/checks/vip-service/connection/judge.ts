@@ -99,7 +99,6 @@ export function judgeTime(
     say`${server.name} answers, but its speed is unknown, because ${overload.text}`,
     {
       actions: overload.hint,
-      metrics: [measureTime(limits, undefined)],
     },
   )
 }

@@ -44,11 +44,9 @@ export function judgeHttp(attempt: HttpAttempt, options: HttpGiven, about: About
   const time = judgeTime(server, say`${server.name} answers in ${formatSeconds(seconds)}`, attempt, options)
   if (!asksForPage(options) && certificate !== undefined) {
     const timed = (options.warning ?? options.critical) === undefined ? [] : [time]
-    const others = [...version, ...timed]
-    if (others.length === 0) return { ...certificate, seconds }
     const { finding } = certificate
-    const well = { ...finding, metrics: [finding, ...timed].flatMap(({ metrics }) => metrics) }
-    return { ...judgeAnswer(well, [finding, ...others], reasons), seconds }
+    const well = { ...finding, metrics: [...finding.metrics, ...time.metrics] }
+    return { ...judgeAnswer(well, [finding, ...version, ...timed], reasons), seconds }
   }
   const size = judgeSize(server, attempt, options)
   const age = describeWrongAge(attempt, options)

@@ -79,18 +79,16 @@ export function allowForMissingLines(
 ): readonly Finding[] {
   const { silence } = log
   const gap = findRecentGap(view, log)
-  const good = found.filter(each => each.state === 'OK' && each.advice !== true)
-  const others = found.filter(each => !good.includes(each))
-  const metrics = good.flatMap(each => each.metrics).map(each => ({ ...each, value: undefined }))
+  const others = found.filter(each => each.state !== 'OK' || each.advice === true)
   // The lines that seem to be missing may be among the unclear ones.
   if (gap !== undefined && (silence === undefined || silence.cause === 'no messages')) {
     const actions = [...(gap.hint ?? []), fix('To ignore the log, use --no-log')]
     const values = { log: log.from, failure: 'malformed' }
     const text = `a part of the log was not checked: ${gap.text}`
-    return [...others, report('log-unreadable', text, { values, actions, metrics })]
+    return [...others, report('log-unreadable', text, { values, actions })]
   }
   if (silence === undefined) return found
   const text = `new messages of keepalived do not reach the log: ${silence.text}`
   const values = { cause: silence.cause }
-  return [...others, report('log-silent', text, { values, actions: silence.hint, metrics })]
+  return [...others, report('log-silent', text, { values, actions: silence.hint })]
 }

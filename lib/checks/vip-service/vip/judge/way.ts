@@ -125,7 +125,6 @@ export function judgeOwnVip(
   if (own === undefined || !isMisleading(own, vip, realServers)) return vip
   return reportAskedItself([own], 'its own connections do not show what clients get', {
     about,
-    metrics: vip.metrics.map(each => ({ ...each, value: undefined })),
     children: [withoutMetrics(vip)],
   })
 }

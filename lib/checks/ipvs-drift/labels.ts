@@ -1,0 +1,44 @@
+import { compare, type ServiceDrift } from './compare/compare.ts'
+import type { DriftFacts, TableFacts } from './facts.ts'
+import { measureLoad } from './load/metrics.ts'
+import { listReadings } from './load/readings.ts'
+import { limitsOf } from './load/thresholds.ts'
+import { metricsOf } from './metrics.ts'
+import { type DriftOptions, isSelected } from './options.ts'
+
+/** The perfdata labels of check_ipvs_drift: those that it would measure in an empty table. */
+export function listDriftLabels(options: DriftOptions, facts?: DriftFacts): string[] {
+  const expected = facts?.expected.ok ? facts.expected.value : undefined
+  const table = facts?.table.ok && !facts.table.value.noModule ? facts.table.value : undefined
+  // Such a table may have the format of `ipvsadm -Sn`, which has no labels for the connections.
+  const source = (options.table ?? expected?.global.ipvsNamespace) === undefined ? 'proc' : table?.source
+  if (source === undefined) return []
+  const empty: TableFacts = { from: '', source, services: [], saved: table?.saved }
+  const list = (services: readonly ServiceDrift[]): string[] =>
+    [
+      ...metricsOf({ services, strays: [] }, empty, 0, options),
+      ...measureLoad(services, listReadings(services, empty, {}, options), empty, {}, options),
+    ].map(({ label }) => label)
+  if (!namesServers(options)) return list([])
+  if (expected === undefined) return []
+  const services = compare(expected, empty).services.filter(each =>
+    isSelected(each.expected.service, options),
+  )
+  // The labels of a sorry server come last, unless a healthy table has it too.
+  const withSorry = services.filter(({ expected }) => expected.sorry !== undefined)
+  return [...new Set([...list(services.map(asHealthy)), ...list(withSorry)])]
+}
+
+/** True if the labels name virtual servers or real servers. */
+function namesServers(options: DriftOptions): boolean {
+  const kinds = ['up', 'connections', 'server-connections'] as const
+  return options['per-service'] || options['per-real-server'] || kinds.some(kind => limitsOf(kind, options))
+}
+
+/** Without sorry_server_inhibit, a healthy table lacks the sorry server. */
+function asHealthy(drift: ServiceDrift): ServiceDrift {
+  const { expected } = drift
+  return expected.sorry?.real.inhibitOnFailure
+    ? drift
+    : { ...drift, expected: { ...expected, sorry: undefined } }
+}
