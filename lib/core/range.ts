@@ -52,7 +52,8 @@ export function formatRange(range: Range): string {
 
 /** Writes a number so that every monitoring system can read it: no exponent, at most six decimals. */
 export function formatNumber(value: number): string {
-  if (Number.isInteger(value) && Math.abs(value) < 1e15) return String(value)
+  // Unlike a number, a BigInt is never printed with an exponent.
+  if (Number.isInteger(value)) return String(BigInt(value))
   const fixed = value.toFixed(6).replace(/\.?0+$/, '')
   return fixed === '-0' ? '0' : fixed
 }

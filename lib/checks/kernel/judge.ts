@@ -16,7 +16,9 @@ export function judgeSlowLink(link: SlowLink): Finding[] {
   const { name } = link
   const about = { interfaces: [name] }
   if ('halfDuplex' in link) {
-    const text = `${name} has negotiated half duplex at ${link.halfDuplex} Mbit/s: it loses packets under load`
+    // An unknown speed is -1, which older kernels print without its sign.
+    const speed: string = (link.halfDuplex | 0) > 0 ? ` at ${link.halfDuplex} Mbit/s` : ''
+    const text = `${name} has negotiated half duplex${speed}: it loses packets under load`
     const negotiate = `ethtool -s ${quoteWord(name)} autoneg on`
     const actions = [keepNetwork(fix('Use autonegotiation on this host and on the switch port', negotiate))]
     const values = { duplex: 'half', megabits: link.halfDuplex }

@@ -2,7 +2,7 @@ import type { Action, Ruleset } from './ruleset.ts'
 
 /** /proc/net/netfilter/nfnetlink_queue: the number of a queue is the first column of its line. */
 export function parseQueues(text: string): ReadonlySet<number> {
-  return new Set([...text.matchAll(/^ *(\d+) +\d+/gm)].map(([, number]) => Number(number)))
+  return new Set([...text.matchAll(/^ *(\d+) /gm)].map(([, number]) => Number(number)))
 }
 
 export function hasQueues(ruleset: Ruleset): boolean {

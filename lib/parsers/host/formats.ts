@@ -38,10 +38,11 @@ export const formats = {
     mayBeEmpty: true,
   },
   // With CONFIG_IP_FIB_TRIE_STATS, as in Debian's kernel, each table ends with a line of dashes and counters.
-  routingTables: { subject: 'the routes', title: /^Basic info: .*\n/, line: /\s|\w[\w ]*[:=]|-+$/ },
+  routingTables: { subject: 'the routes', title: /^Basic info: .*\n/, line: /\s|\w[\w -]*[:=]|-+$/ },
+  // The id of a table is printed as a negative number from 2^31 on.
   addresses4: {
     subject: 'the local addresses',
-    line: /(?:Main|Local|Id \d+):$| +[+|]-- \d| +\/\d+ \S+ [A-Z]/,
+    line: /(?:Main|Local|Id -?\d+):$| +[+|]-- \d| +\/\d+ \S+ [A-Z]/,
   },
   addresses6: { subject: 'the local addresses', line: /[\da-f]{32} /, mayBeEmpty: true },
   devices: { subject: 'the interfaces', title: /^Inter-\|.*\n face \|.*\n/, line: / *[^\s:]+:/ },
@@ -93,7 +94,7 @@ export const formats = {
     isSample: true,
   },
   listenQueues: { subject: 'the sockets', line: /LISTEN +\d+ +\d+ +\S+:\d|\s/, mayBeEmpty: true },
-  socketCounts: { subject: 'the sockets', line: /\w+: \w+ \d/ },
+  socketCounts: { subject: 'the sockets', line: /\w+: \w+ -?\d/ },
   mounts: { subject: 'the file systems', line: /\d+ \d+ \d+:\d+ / },
   controlGroup: { subject: 'the limits of the unit', line: /\d|max$|\w+ \d/ },
   thresholds: {

@@ -88,7 +88,7 @@ export function parseCommandLine(text: string): readonly string[] {
 
 /** Seconds since the start of the host, from /proc/uptime. */
 export function parseUptime(text: string): number | undefined {
-  const [, seconds] = /^(\d{1,12}(?:\.\d{1,9})?)(?:\s|$)/.exec(text) ?? []
+  const [, seconds] = /^(\d{1,20}(?:\.\d{1,9})?)(?:\s|$)/.exec(text) ?? []
   return seconds === undefined ? undefined : Number(seconds)
 }
 

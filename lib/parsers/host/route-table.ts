@@ -13,10 +13,11 @@ export interface RouteEntry {
 /**
  * `/proc/net/route`, the main table for IPv4 (fib_route_seq_show in fib_trie.c). A route that drops packets has no device.
  * Addresses are in the byte order of the processor, which is little-endian wherever keepalived has packages.
+ * A metric from 2^31 on is printed as a negative number.
  */
 export function parseRoutes4(text: string): RouteEntry[] {
   const lines = text.matchAll(
-    /^(\S+)\t([\dA-F]{8})\t([\dA-F]{8})\t[\dA-F]{4}\t\d+\t\d+\t\d+\t([\dA-F]{8})\t.*\n/gm,
+    /^(\S+)\t([\dA-F]{8})\t([\dA-F]{8})\t[\dA-F]{4}\t\d+\t\d+\t-?\d+\t([\dA-F]{8})\t.*\n/gm,
   )
   return Array.from(lines, ([, device = '', network = '', gateway, mask = '']) => {
     const prefix = Number.parseInt(mask, 16).toString(2).replaceAll('0', '').length

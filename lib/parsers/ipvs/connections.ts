@@ -75,6 +75,11 @@ export function keyOf({ client, port, virtual }: Connection): string {
   return `${client} ${port} ${virtual}`
 }
 
+/** The time that is left. Older kernels print an overdue timer as a negative difference without its sign: 18446744073709551. */
+function readSeconds(digits: string = ''): number {
+  return digits.length > 10 ? 0 : Number(digits)
+}
+
 const hex = '[\\dA-Fa-f]{4}'
 const address = `${hex}(?:${hex}|(?::${hex}){7})`
 const line = new RegExp(
@@ -102,7 +107,7 @@ export function parseConnections(text: string, origin: 'LOCAL' | 'SYNC' = 'LOCAL
     8: left,
   } of lines) {
     if (port !== '0000' && from === origin)
-      connections.push({ client, port, virtual, server, serverPort, state, left: Number(left) })
+      connections.push({ client, port, virtual, server, serverPort, state, left: readSeconds(left) })
   }
   return connections
 }
@@ -115,7 +120,7 @@ const template = new RegExp(
 /** The entries of persistence in the same file: one for each client. The kernel marks an invalid one with the ports 65535. */
 export function parseTemplates(text: string): Pick<Connection, 'server' | 'left'>[] {
   return [...text.matchAll(template)].flatMap(({ 1: virtualPort, 2: server = '', 3: port, 4: left }) =>
-    virtualPort === 'FFFF' && port === 'FFFF' ? [] : { server, left: Number(left) },
+    virtualPort === 'FFFF' && port === 'FFFF' ? [] : { server, left: readSeconds(left) },
   )
 }
 

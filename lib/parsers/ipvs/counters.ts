@@ -1,7 +1,7 @@
 import { formatEndpoint } from '../../core/endpoint.ts'
 import { formatService, type Protocol, type Service } from '../../core/service.ts'
 import { readEndpoint, readMark } from './field.ts'
-import type { Forwarded } from './statistics.ts'
+import { type Forwarded, toForwarded } from './statistics.ts'
 import { TableError } from './table-error.ts'
 
 /** The counters of a virtual server, since it was added to the table. */
@@ -27,15 +27,11 @@ export function parseServiceCounters(text: string): ReadonlyMap<string, ServiceC
     for (const line of text.slice(head.length).split('\n').slice(0, -1)) {
       const [, kind, place = '', ipv6, numbers = ''] = row.exec(line) ?? []
       if (kind === undefined) return undefined
-      const [connections = 0, packetsIn = 0, packetsOut = 0, bytesIn = 0, bytesOut = 0] = numbers
-        .trim()
-        .split(/ +/)
-        .map(Number)
-      const traffic = { connections, packetsIn, packetsOut, bytesIn, bytesOut }
+      const traffic = toForwarded(numbers.trim().split(/ +/).map(Number))
       if (kind.endsWith('->')) {
         if (current === undefined) return undefined
         const { address, port } = readEndpoint(place)
-        current.connections.set(formatEndpoint(address, port), connections)
+        current.connections.set(formatEndpoint(address, port), traffic.connections)
         current.servers.set(formatEndpoint(address, port), traffic)
         continue
       }

@@ -7,35 +7,41 @@ export interface Forwarded {
   readonly bytesOut: number
 }
 
+/** The five counters in the order of their columns. */
+export function toForwarded([
+  connections = 0,
+  packetsIn = 0,
+  packetsOut = 0,
+  bytesIn = 0,
+  bytesOut = 0,
+]: readonly number[]): Forwarded {
+  return { connections, packetsIn, packetsOut, bytesIn, bytesOut }
+}
+
 /**
  * Reads `/proc/net/ip_vs_stats`: two lines of titles, and the counters in hexadecimal (ip_vs_stats_show in ip_vs_ctl.c).
- * undefined for any other text.
+ * undefined for any other text. From 2^28 connections on, the first counter fills its column, and no blank precedes it.
  */
 export function parseStatistics(text: string): Forwarded | undefined {
-  const counters =
-    /^ +Total Incoming Outgoing .*\n +Conns +Packets +Packets +Bytes +Bytes\n((?: +[0-9A-F]{1,16}){5})\n/i.exec(
-      text,
-    )
-  const numbers = counters?.[1]
-    ?.trim()
-    .split(/ +/)
-    .map(word => Number.parseInt(word, 16))
-  const [connections = 0, packetsIn = 0, packetsOut = 0, bytesIn = 0, bytesOut = 0] = numbers ?? []
-  return numbers === undefined ? undefined : { connections, packetsIn, packetsOut, bytesIn, bytesOut }
+  return addRows(
+    /^ +Total Incoming Outgoing .*\n +Conns +Packets +Packets +Bytes +Bytes\n( *[\dA-F]{1,16}(?: +[\dA-F]{1,16}){4}\n)/i,
+    text,
+  )
 }
 
 /** Adds up the rows of `/proc/net/ip_vs_stats_percpu` (ip_vs_stats_percpu_show in ip_vs_ctl.c). undefined for any other text. */
 export function parseProcessorStatistics(text: string): Forwarded | undefined {
-  const [, rows] =
-    /^ +Total Incoming Outgoing .*\nCPU +Conns +Packets +Packets +Bytes +Bytes\n((?: *[0-9A-F]+(?: +[0-9A-F]{1,16}){5}\n)+) +~ /.exec(
-      text,
-    ) ?? []
-  if (rows === undefined) return undefined
-  const words: string[][] = rows
-    .trim()
-    .split('\n')
-    .map(row => row.trim().split(/ +/))
+  return addRows(
+    /^ +Total Incoming Outgoing .*\nCPU +Conns +Packets +Packets +Bytes +Bytes\n((?: *[\dA-F]+(?: +[\dA-F]{1,16}){5}\n)+) +~ /,
+    text,
+  )
+}
+
+/** Adds up the last five columns of the rows that the pattern captures. */
+function addRows(pattern: RegExp, text: string): Forwarded | undefined {
+  const lines = pattern.exec(text)?.[1]?.trim().split('\n')
+  const rows = lines?.map(line => line.split(/ +/).slice(-5))
   const add = (column: number): number =>
-    words.reduce((sum, row) => sum + Number.parseInt(row[column] ?? '0', 16), 0)
-  return { connections: add(1), packetsIn: add(2), packetsOut: add(3), bytesIn: add(4), bytesOut: add(5) }
+    rows?.reduce((sum, row) => sum + Number.parseInt(row[column] ?? '0', 16), 0) ?? 0
+  return rows && toForwarded([0, 1, 2, 3, 4].map(add))
 }

@@ -137,7 +137,7 @@ export async function readConnections(
  * connections, which grows and shrinks with them.
  */
 function shapeOf(text: string): string {
-  return text.replace(/\(size=\d+\)/, '').replace(/(?<![ \t])[ \t]+\d+[ \t]+\d+[ \t]*$/gm, '')
+  return text.replace(/\(size=\d+\)/, '').replace(/(?<![ \t])[ \t]+-?\d+[ \t]+-?\d+[ \t]*$/gm, '')
 }
 
 /** Either the kernel has no ip_vs, or this user cannot see anything in the folder. */

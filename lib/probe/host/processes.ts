@@ -57,7 +57,7 @@ export async function readCommandLine(pid: number, probes: Asking): Promise<read
 }
 
 export async function readProcessStatus(pid: number, probes: Asking): Promise<ProcessStatus> {
-  const text = await readTextFile(`/proc/${pid}/status`, fileLimit, probes)
+  const text = await readTextFile(`/proc/${pid}/status`, 1_000_000, probes)
   return parseProcessStatus(text.ok ? text.value : '')
 }
 

@@ -17,7 +17,7 @@ export async function readSysctl(
   const content = await readTextFile(path, 4_096, probes)
   const name = words.map(word => word.replaceAll('.', '/')).join('.')
   if (!content.ok) return content.kind === 'missing' ? content : noteGap(name, content, probes)
-  if (/^-?\d{1,15}\n$/.test(content.value)) return success(Number(content.value))
+  if (/^-?\d{1,20}\n$/.test(content.value)) return success(Number(content.value))
   const text = `${path} is ${quote(content.value.trim(), 40)}, expected a line with a number`
   return noteGap(name, failure('malformed', text), probes)
 }

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { connect as connectSocket, type Socket } from 'node:net'
 import { elsewhere, look } from '../../core/action.ts'
+import { parseCounters } from '../../parsers/host/counters.ts'
 import { type Deadline, raceDeadline } from '../deadline.ts'
 import { countGarbage } from '../force-gc.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
@@ -145,12 +146,7 @@ function countRecently(): number | undefined {
 /** TCPRetransFail of this network namespace; undefined if /proc does not contain it. */
 function countDrops(): number | undefined {
   try {
-    const lines = readFileSync('/proc/net/netstat', 'latin1').split('\n')
-    const [names = [], values = []] = lines
-      .filter(line => line.startsWith('TcpExt:'))
-      .map(line => line.split(' '))
-    const at = names.indexOf('TCPRetransFail')
-    return at < 0 ? undefined : Number(values[at])
+    return parseCounters(readFileSync('/proc/net/netstat', 'latin1')).get('TCPRetransFail')
   } catch {
     return undefined
   }

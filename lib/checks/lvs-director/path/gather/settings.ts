@@ -58,7 +58,7 @@ async function countLocalPorts(
   probes: Pick<Probes, 'readFile'>,
 ): Promise<Pick<PathSettings, 'localPorts' | 'reservedPorts'>> {
   const read = async (name: string) => {
-    const text = await readKernelFile(`/proc/sys/net/ipv4/${name}`, 65_536, formats.ports, probes)
+    const text = await readKernelFile(`/proc/sys/net/ipv4/${name}`, 1_000_000, formats.ports, probes)
     return text.ok ? text.value.trim() : ''
   }
   const [, first, last] = /^(\d+)\s+(\d+)$/.exec(await read('ip_local_port_range')) ?? []

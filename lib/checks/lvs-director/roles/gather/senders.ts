@@ -1,6 +1,6 @@
 import { familyOf } from '../../../../core/address.ts'
 import { formats } from '../../../../parsers/host/formats.ts'
-import { parseMulticasts } from '../../../../parsers/host/multicasts.ts'
+import { parseCounters } from '../../../../parsers/host/counters.ts'
 import { type Deadline, remaining } from '../../../../probe/deadline.ts'
 import { readKernelFile } from '../../../../probe/host/sources.ts'
 import { pause } from '../../../../probe/pause.ts'
@@ -93,7 +93,7 @@ async function hearAdverts(
 ): Promise<boolean | undefined> {
   const count = async () => {
     const file = await readKernelFile('/proc/net/netstat', 64 * 1024, formats.counters, probes)
-    return file.ok ? parseMulticasts(file.value) : undefined
+    return file.ok ? parseCounters(file.value).get('InMcastPkts') : undefined
   }
   const before = await count()
   if (before === undefined) return undefined

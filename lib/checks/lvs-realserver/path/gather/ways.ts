@@ -127,7 +127,7 @@ export async function readRouting(
   return {
     find: makeRouter(routes),
     // Each table has a title: `Main:`, `Local:`, `Id 100:` (fib_triestat_seq_show() in net/ipv4/fib_trie.c).
-    hasPolicies: tables.ok && /^Id \d/m.test(tables.value),
+    hasPolicies: tables.ok && /^Id /m.test(tables.value),
     refusing: new Set(refusing.map(({ network }) => familyOf(network))),
   }
 }
