@@ -175,7 +175,14 @@ async function readLocal(
     found === undefined || known === undefined || table === 'unseen'
       ? undefined
       : await gatherPath(
-          { ...request, expected: known, table: found, pid: table, rejections },
+          {
+            ...request,
+            expected: known,
+            blocks: model?.virtualServers,
+            table: found,
+            pid: table,
+            rejections,
+          },
           probes,
           deadline,
         )

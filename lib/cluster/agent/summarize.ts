@@ -26,7 +26,9 @@ export function summarize(finding: Finding): Omit<Report, 'host' | 'check' | 'ta
   const statements: Finding[] = statementsOf(finding)
   const problems = worstFirst(statements.filter(({ state }) => state !== 'OK'))
   const excused = statements.find(({ rule, state }) => rule === 'firewall-unreadable' && state === 'OK')
-  const shares = statements.filter(({ rule = '', advice }) => advice && rule in shareRules)
+  const shares = statements.filter(
+    ({ rule = '', advice }) => advice && (rule in shareRules || rule === 'real-servers-full'),
+  )
   const stoppers = statements.filter(({ rule }) => rule === 'script-stops-keepalived')
   const gaps = finding.unchecked?.filter(isOfCluster) ?? []
   return {

@@ -96,7 +96,7 @@ export const sentReport = z
     ),
     /** The check could not read the packet filter, but that is excused. This command helps; it is empty if none does. */
     filterGrant: name.optional().catch(undefined),
-    /** Its advice about the shares of connections. */
+    /** Its advice about the shares of connections, and about real servers close to their uthreshold. */
     shares: z.array(problemSchema).max(3).optional().catch(undefined),
     /** Its advice about tracked scripts that stop keepalived. */
     stoppers: z.array(problemSchema).max(3).optional().catch(undefined),

@@ -15,8 +15,16 @@ export interface Thresholds {
   readonly lower: number
 }
 
-/** The output of `ipvsadm -Ln --thresholds`, by virtual server and real server: `TCP 192.0.2.10:80`, `192.0.2.11:80`. */
-export function parseThresholds(text: string): ReadonlyMap<string, ReadonlyMap<string, Thresholds>> {
+/** A full real server gets clients again when it has fewer connections than this (ip_vs_unbind_dest in ip_vs_conn.c). */
+export function findLowerThreshold({ upper, lower }: Thresholds): number {
+  return lower || Math.ceil(0.75 * upper)
+}
+
+/** By virtual server and real server: `TCP 192.0.2.10:80`, `192.0.2.11:80`. */
+export type TableThresholds = ReadonlyMap<string, ReadonlyMap<string, Thresholds>>
+
+/** The output of `ipvsadm -Ln --thresholds`. */
+export function parseThresholds(text: string): TableThresholds {
   const services = new Map<string, Map<string, Thresholds>>()
   let servers: Map<string, Thresholds> | undefined
   for (const line of text.split('\n')) {
@@ -28,26 +36,6 @@ export function parseThresholds(text: string): ReadonlyMap<string, ReadonlyMap<s
     if (server !== undefined) servers?.set(server, { upper: Number(upper), lower: Number(lower) })
   }
   return services
-}
-
-/**
- * The output of `ipvsadm -Ln --thresholds`: the virtual servers whose real servers all have as many connections as they may
- * have, such as `192.0.2.10:80`. undefined for any other text.
- */
-export function parseFullServices(text: string): readonly string[] | undefined {
-  if (!text.includes('Uthreshold')) return undefined
-  const blocks = text.split(/^(?=(?:TCP|UDP|SCTP|FWM) )/m).slice(1)
-  return blocks.flatMap(block => {
-    const [title = '', ...lines] = block.trimEnd().split('\n')
-    const servers = lines.map(line => /^ +-> \S+ +(\d+) +\d+ +(\d+) +(\d+)/.exec(line)?.slice(1).map(Number))
-    // The kernel counts active and inactive connections (ip_vs_conn.c, ip_vs_bind_dest).
-    const isFull = (server: readonly number[] | undefined) => {
-      const [upper = 0, active = 0, inactive = 0] = server ?? []
-      return upper > 0 && active + inactive >= upper
-    }
-    const [kind = '', name = ''] = title.split(/ +/)
-    return servers.length > 0 && servers.every(isFull) ? [kind === 'FWM' ? `fwmark ${name}` : name] : []
-  })
 }
 
 export interface RunningDaemon {

@@ -78,3 +78,16 @@ export async function findRises(
     }),
   )
 }
+
+/** False if an earlier run proves that this counter has not risen lately. A check then need not watch it. */
+export async function mayBeRising(
+  name: string,
+  errors: number,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<boolean> {
+  // The clock always rises, so it shows whether there was an earlier run.
+  const counters = new Map(Object.entries({ errors, clock: deadline.today() }))
+  const rises = await findRises(async () => counters, probes, deadline, { name, keptMs: 60_000 })
+  return !rises.has('clock') || rises.has('errors')
+}

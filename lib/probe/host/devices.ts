@@ -8,13 +8,13 @@ import { readKernelFile } from './sources.ts'
 const limit = 16 * 1024 * 1024
 
 /**
- * The names of the interfaces of a network namespace, without starting a program.
+ * The interfaces of a network namespace with their received packets, without starting a program.
  * @param net `/proc/net`, or `/proc/PID/net` of a process
  */
 export async function readDevices(
   net: string,
   probes: Pick<Probes, 'readFile'>,
-): Promise<Outcome<ReadonlySet<string>>> {
+): Promise<Outcome<ReadonlyMap<string, number>>> {
   const text = await readKernelFile(`${net}/dev`, limit, formats.devices, probes)
   return text.ok ? success(parseNetDev(text.value)) : text
 }

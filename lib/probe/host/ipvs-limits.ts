@@ -1,9 +1,10 @@
 import { formats } from '../../parsers/host/formats.ts'
 import {
   parseDaemons,
-  parseFullServices,
+  parseThresholds,
   parseTimeouts,
   type RunningDaemon,
+  type TableThresholds,
 } from '../../parsers/ipvs/limits.ts'
 import type { Deadline } from '../deadline.ts'
 import { noteGap } from '../gaps.ts'
@@ -16,8 +17,6 @@ import { understandOutput } from './sources.ts'
 export interface IpvsLimits {
   /** Seconds without a packet after which IPVS forgets a TCP connection. */
   readonly idleSeconds?: number
-  /** Virtual servers whose real servers all have as many connections as they may have. */
-  readonly full?: readonly string[]
   readonly daemons?: readonly RunningDaemon[]
 }
 
@@ -48,7 +47,7 @@ export async function readIpvsLimits(
   withDaemons: boolean,
   probes: Pick<Probes, 'command' | 'findProgram' | 'thisHost' | 'noteGap'>,
   deadline: Deadline,
-): Promise<IpvsLimits> {
+): Promise<IpvsLimits & { readonly thresholds?: TableThresholds }> {
   const ask = async <T>(question: Question, parse: (text: string) => T | undefined) => {
     const output = await askLimits(question, [], probes, deadline)
     if (output.ok) return parse(output.value)
@@ -56,10 +55,10 @@ export async function readIpvsLimits(
     if (output.kind !== 'denied') noteGap(formats[question].subject, output, probes)
     return undefined
   }
-  const [idleSeconds, full, daemons] = await Promise.all([
+  const [idleSeconds, thresholds, daemons] = await Promise.all([
     ask('timeouts', text => parseTimeouts(text)?.tcp),
-    ask('thresholds', parseFullServices),
+    ask('thresholds', parseThresholds),
     withDaemons ? ask('syncDaemons', parseDaemons) : undefined,
   ])
-  return { idleSeconds, full, daemons }
+  return { idleSeconds, thresholds, daemons }
 }

@@ -21,7 +21,7 @@ test('the names in /proc/net/dev, a long one without a space before it', () => {
   eth0:2120345    9183    0    0   912388    7021
 bond0.4094@x-yz: 0 0 0 0 0 0
 `
-  expect([...parseNetDev(text)]).toEqual(['lo', 'eth0', 'bond0.4094@x-yz'])
+  expect([...parseNetDev(text).keys()]).toEqual(['lo', 'eth0', 'bond0.4094@x-yz'])
   expect([...parseNetDev('')]).toEqual([])
 })
 

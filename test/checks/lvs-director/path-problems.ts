@@ -16,6 +16,7 @@ import {
   loggedRole,
   master,
   syncsAlways,
+  troubled,
   vip,
   vip6,
   withLocalServers,
@@ -126,6 +127,12 @@ const noSockets = lasting({
   text: 'keepalived cannot open sockets, so it does not check the real servers',
 })
 
+const full = {
+  ...{ key: 'TCP 192.0.2.10:8000', vip: '192.0.2.10', isHashed: false, name: '192.0.2.21:8000' },
+  ...{ connections: 20, upper: 20, lower: 15, state: 'full' },
+} as const
+const inner = '198.51.100.0/24'
+const ofInnerNetwork = { interface: 'eth0', network: inner, networks: [inner], via: 'eth1', dropped: 4 }
 const seven = [31, 32, 33, 34, 35, 36, 37].map(last => `192.0.2.${last}`)
 
 const cable = { address: '192.0.2.22', link: 'eth0', mtu: 1500 }
@@ -478,6 +485,17 @@ export const pathProblems = {
         withPath({ reversePath: { interface: 'eth0', network: '0.0.0.0/0', via: 'eth1', dropped: 1 } }),
       ),
     },
+    'the hosts of a second network': {
+      facts: master(withPath({ reversePath: ofInnerNetwork })),
+      state: 'WARNING',
+      names: ['rp_filter', '198.51.100.0/24', 'eth0', 'eth1'],
+      hints: ['sysctl -w net.ipv4.conf.eth0.rp_filter=2'],
+    },
+    'the drops may be on any interface': {
+      facts: master(withPath({ reversePath: { ...ofInnerNetwork, isDoubtful: true } })),
+      state: 'OK',
+      names: ['the senders are unknown'],
+    },
     'the senders may be strangers': {
       facts: master(
         withPath({
@@ -577,21 +595,40 @@ export const pathProblems = {
   },
   'real-servers-full': {
     'many virtual servers': {
-      facts: master(withPath({ limits: { full: seven.map(address => `${address}:80`) } }), facts => {
-        known(facts.expected).services = [...seven, vip].map(address => ({
-          family: 4,
-          protocol: 'TCP',
-          address,
-          port: 80,
-          servers: [],
-        }))
-      }),
+      facts: master(
+        withPath({ full: seven.map(address => ({ ...full, key: `TCP ${address}:80`, vip: address })) }),
+      ),
       names: ['and 4 more'],
     },
-    'somebody left a limit of one connection': {
-      facts: master(withPath({ limits: { idleSeconds: 900, full: ['192.0.2.10:8000'] } })),
-      names: ['192.0.2.10:8000', 'limit of connections'],
+    'all have reached their limit': {
+      facts: master(withPath({ full: [full] })),
+      names: ['192.0.2.10:8000', 'limit of connections', 'uthreshold 20'],
       hints: ['ipvsadm -Ln --thresholds'],
+    },
+    'a hash leads to one that is full': {
+      facts: master(withPath({ full: [{ ...full, isHashed: true }] })),
+      names: ['192.0.2.21:8000 has reached'],
+    },
+    'an earlier run has seen them full': {
+      facts: master(withPath({ full: [{ ...full, connections: 18, state: 'full earlier' }] })),
+      state: 'WARNING',
+      names: ['uthreshold 20', 'fewer than 15'],
+    },
+    'no run has seen them full': {
+      facts: master(withPath({ full: [{ ...full, connections: 18, state: 'unknown' }] })),
+      state: 'OK',
+      names: ['uthreshold 20', 'fewer than 15'],
+    },
+    'no run has seen them full, but the kernel logs rejections': {
+      facts: master(
+        withPath({ full: [{ ...full, connections: 18, state: 'unknown' }] }),
+        troubled(
+          { id: 'no-destination', subject: full.key, state: 'warning', text: 'IPVS rejected connections' },
+          5,
+        ),
+      ),
+      also: ['log-errors'],
+      names: ['IPVS refuses', 'uthreshold 20'],
     },
   },
   'ipvs-timeout': {

@@ -1,3 +1,4 @@
+import { findLowerThreshold } from '../../../parsers/ipvs/limits.ts'
 import type { TableServer } from '../../../parsers/ipvs/table.ts'
 import type { ServerPair, ServiceDrift } from '../compare/compare.ts'
 import { sum } from '../metrics.ts'
@@ -63,8 +64,7 @@ function findCause(
   return idle.some(each => 2 * loadOf(each) < loadOf(busy)) ? 'unknown' : undefined
 }
 
-/** Without lthreshold, a full real server gets clients again below three quarters of uthreshold. */
 function isAtLimit(server: UsedServer): boolean {
-  const { upper, lower } = server.expected.real
-  return upper > 0 && countConnections(server) >= (lower || 0.75 * upper)
+  const { real } = server.expected
+  return real.upper > 0 && countConnections(server) >= findLowerThreshold(real)
 }

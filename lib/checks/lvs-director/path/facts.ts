@@ -29,6 +29,32 @@ export interface PathFacts {
   /** Only if the check may read more than other users. */
   readonly limits?: IpvsLimits
   readonly reversePath?: ReversePathLoss
+  /** Only if a real server has a uthreshold. */
+  readonly full?: readonly FullService[]
+}
+
+/** What is known about a real server at or above its lower threshold, from the least evidence to the most. */
+export const fullStates = ['unknown', 'full earlier', 'full'] as const
+
+export interface FullServer {
+  /** `192.0.2.21:80` */
+  readonly name: string
+  /** Active and inactive ones: the kernel counts both. */
+  readonly connections: number
+  readonly upper: number
+  /** If it is full, it gets clients again with fewer connections than this. */
+  readonly lower: number
+  readonly state: (typeof fullStates)[number]
+}
+
+/** A virtual server, with the real server that decides whether it refuses clients. */
+export interface FullService extends FullServer {
+  /** As formatService() writes it. */
+  readonly key: string
+  /** Absent for a firewall mark. */
+  readonly vip?: string | undefined
+  /** Its scheduler does not skip a full real server. */
+  readonly isHashed: boolean
 }
 
 /** Fewer connections without an answer may be by chance. */
@@ -186,6 +212,8 @@ export interface ReversePathLoss {
   readonly via: string
   /** The number of packets in a second. 0 if no client has sent any, but one is known to be there. */
   readonly dropped: number
+  /** If the default route uses `interface`: all networks behind other interfaces. The senders may be in any of them. */
+  readonly networks?: readonly string[]
   /** The kernel has one counter for all senders, and nothing shows that clients are among them. */
   readonly isDoubtful?: true
 }

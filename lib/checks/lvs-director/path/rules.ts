@@ -72,7 +72,7 @@ export const pathRules = {
   'clients-filtered': {
     state: 'CRITICAL',
     basis: 'inferred',
-    cases: { 'if the senders may be strangers': 'advice' },
+    cases: { 'if only their network is known': 'WARNING', 'if the senders may be strangers': 'advice' },
     clients: 'some fail',
     breaks: ['arrival'],
     blames: ['sysctl', 'route'],
@@ -181,11 +181,12 @@ export const pathRules = {
   'real-servers-full': {
     state: 'CRITICAL',
     basis: 'inferred',
+    cases: { 'if only an earlier run has seen that': 'WARNING', 'if they are only close to it': 'advice' },
     clients: 'some fail',
     breaks: ['forwarding'],
     blames: ['ipvs'],
-    when: 'all real servers of a virtual server have as many connections as they may have, so IPVS refuses new clients',
-    reads: ['ipvs limits'],
+    when: 'the real servers of a virtual server have reached their uthreshold, so IPVS refuses new clients',
+    reads: ['keepalived.conf', 'ip_vs table', 'ipvs limits'],
   },
   'ipvs-timeout': {
     state: 'WARNING',

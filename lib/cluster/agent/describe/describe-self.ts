@@ -131,7 +131,8 @@ async function readKeepalived(
     configId: location.configId,
     ...load,
     ...host,
-    interfaces: devices?.ok && devices.value.size <= mostListed.interfaces ? [...devices.value] : undefined,
+    interfaces:
+      devices?.ok && devices.value.size <= mostListed.interfaces ? [...devices.value.keys()] : undefined,
     files: { ...files.value, read: read.value },
     otherServers: await describeOthers({ model, running: own }, load.loaded === 'yes', probes, deadline),
   })

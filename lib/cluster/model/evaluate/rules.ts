@@ -10,6 +10,7 @@ import type { Problem } from '../problem.ts'
 import { judgeAnnouncements } from './announcements.ts'
 import { judgeFlapping } from './flapping.ts'
 import { judgeUnstarted } from './floating-roles.ts'
+import { judgeFullServices } from './full-services.ts'
 import { judgeGateways } from './gateways.ts'
 import { interpret } from './interpret.ts'
 import { judgeLeaderships } from './leaders.ts'
@@ -30,6 +31,7 @@ export const rules: readonly ClusterRule[] = [
   judgeAnnouncements,
   judgeFindings,
   judgeFlapping,
+  judgeFullServices,
   judgeGateways,
   judgeLeaderships,
   judgeLosses,

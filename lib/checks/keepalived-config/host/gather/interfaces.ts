@@ -6,6 +6,8 @@ import type { Model, NamedInterface } from '../../../../parsers/keepalived/model
 import type { Outcome } from '../../../../probe/outcome.ts'
 import type { HostDiagnostic } from '../rules.ts'
 
+type Names = Pick<ReadonlySet<string>, 'has'>
+
 /** The file may be right, but belong to another director. */
 export const useCopy = fix('For a file of another host, use --copy')
 
@@ -15,10 +17,7 @@ export const useCopy = fix('For a file of another host, use --copy')
  * 2.2.7 crashes again and again, and leaves its VIPs behind.
  * @param here the interfaces of this host; undefined if the configuration is that of another host
  */
-export function lintInterfaces(
-  model: Model,
-  here: Outcome<ReadonlySet<string>> | undefined,
-): HostDiagnostic[] {
+export function lintInterfaces(model: Model, here: Outcome<Names> | undefined): HostDiagnostic[] {
   const { global, interfaces } = model
   // keepalived looks for them in its own namespace.
   if (global.netNamespace !== undefined) return []
@@ -34,7 +33,7 @@ export function lintInterfaces(
 /** Each interface is reported once, with the other places that name it. */
 function lintUse(
   [{ name, by, mark }, ...others]: NonEmpty<NamedInterface>,
-  present: ReadonlySet<string> | undefined,
+  present: Names | undefined,
   created: ReadonlySet<string>,
 ): HostDiagnostic[] {
   const isMissing = present?.has(name) === false
@@ -60,10 +59,7 @@ function hintFor(present: ReadonlySet<string>): Action[] {
 }
 
 /** Without this interface keepalived runs, but connections are not synchronised. */
-function lintSyncInterface(
-  { global: { syncDaemon } }: Model,
-  present: ReadonlySet<string> | undefined,
-): HostDiagnostic[] {
+function lintSyncInterface({ global: { syncDaemon } }: Model, present: Names | undefined): HostDiagnostic[] {
   if (syncDaemon === undefined || present === undefined || present.has(syncDaemon.value.interface)) return []
   const name = quote(syncDaemon.value.interface)
   const text = say`interface ${name} of lvs_sync_daemon does not exist on ${thisHost}: a failover breaks all connections`

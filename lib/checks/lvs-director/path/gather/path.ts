@@ -13,6 +13,7 @@ import { findSlowLinks } from '../../../kernel/gather.ts'
 import type { HeldVip } from '../../facts.ts'
 import type { PathFacts } from '../facts.ts'
 import { findWayBack, gatherAnswers } from './answers.ts'
+import { findFullServices } from './full-services.ts'
 import { findPingLosses, pingServers } from './pings.ts'
 import type { PathRequest } from './request.ts'
 import { findReversePathLoss } from './reverse-path.ts'
@@ -39,7 +40,8 @@ export async function gatherPath(
   const isServing = vips.length > 0 || expected.instances.length === 0
   const answers = isServing ? gatherAnswers(asked, probes, deadline) : undefined
   // Programs and /proc/sys only show the network namespace of the check.
-  if (pid !== undefined) return { answers: await answers }
+  if (pid !== undefined)
+    return { answers: await answers, full: await findFullServices(asked, undefined, probes, deadline) }
   const { realServers = [], instances } = expected
   const used = new Set(listUsed(table.services.values()))
   // The clients of a virtual server of IPv6 may have any address of this family.
@@ -73,7 +75,7 @@ export async function gatherPath(
     return { answers: found, ways, losses, silentLinks, twin, wayBack }
   }
   const pinged = asked.skipsCables ? [] : realServers.filter(({ address }) => used.has(address))
-  const [lost, unrouted, reversePath, cables, slow, settings, limits, rejections] = await Promise.all([
+  const [lost, unrouted, reversePath, cables, slow, settings, ofKernel, rejections] = await Promise.all([
     followLost(),
     routes.length < manyRoutes ? findUnrouted(vips, probes, deadline) : undefined,
     findReversePathLoss({ vips: vips.filter(vip => !isOnVmac(vip)), table }, routes, probes, deadline),
@@ -83,7 +85,19 @@ export async function gatherPath(
     asked.isPrivileged ? readIpvsLimits(expected.syncDaemon !== undefined, probes, deadline) : undefined,
     selectRejections(asked),
   ])
-  return { ...lost, unrouted, reversePath, cables, slow, settings, limits, rejections }
+  const { thresholds, ...limits } = ofKernel ?? {}
+  const full = await findFullServices(asked, thresholds, probes, deadline)
+  return {
+    ...lost,
+    unrouted,
+    reversePath,
+    cables,
+    slow,
+    settings,
+    limits: ofKernel && limits,
+    rejections,
+    full,
+  }
 }
 
 /** The table without the virtual servers of another program, such as kube-proxy: its pods are not real servers of this cluster. */

@@ -6,7 +6,7 @@ import { parseCounters, parseCounters6 } from '../../../../parsers/host/counters
 import { formats } from '../../../../parsers/host/formats.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { noteGap, noteHaste } from '../../../../probe/gaps.ts'
-import { findRises } from '../../../../probe/host/counter-memory.ts'
+import { mayBeRising } from '../../../../probe/host/counter-memory.ts'
 import { readLiveStatistics, readStatistics } from '../../../../probe/host/ipvs.ts'
 import { readLink } from '../../../../probe/host/link.ts'
 import { readKernelFile } from '../../../../probe/host/sources.ts'
@@ -43,8 +43,6 @@ const sources = {
 const [interval, reserve] = [100, 1_000]
 /** Milliseconds of watching. It only takes longer while there are too few errors for a verdict. */
 const watching = { shortest: 2_500, longest: 6_000 } as const
-/** Milliseconds for which a rise of the errors is a reason to watch. */
-const keptMs = 60_000
 const subject: string = 'the reason for ICMP errors'
 
 /**
@@ -79,12 +77,8 @@ async function readErrors(
 /** Since an earlier run. The first run can only ask whether it has ever sent some. */
 async function hasSentErrors(family: Family, probes: Probes, deadline: Deadline): Promise<boolean> {
   const { requests = 0, answers = 0 } = (await readErrors(family, probes)) ?? {}
-  if (requests + answers < enoughRejected) return false
-  // The clock always rises, so it shows whether there was an earlier run.
-  const counters = new Map(Object.entries({ errors: requests + answers, clock: deadline.today() }))
-  const place = { name: `icmp${family}`, keptMs }
-  const rises = await findRises(async () => counters, probes, deadline, place)
-  return !rises.has('clock') || rises.has('errors')
+  const errors: number = requests + answers
+  return errors >= enoughRejected && mayBeRising(`icmp${family}`, errors, probes, deadline)
 }
 
 async function watch(bottleneck: Bottleneck, probes: Probes, deadline: Deadline): Promise<Rejections> {

@@ -1,4 +1,5 @@
 import type { Table } from '../../../../parsers/ipvs/table.ts'
+import type { VirtualServer } from '../../../../parsers/keepalived/model.ts'
 import type { ExpectedFacts, HeldVip } from '../../facts.ts'
 import type { Rejections } from '../facts.ts'
 
@@ -8,6 +9,8 @@ export interface PathRequest {
   /** The VIPs on this host, without those of a real server. */
   readonly vips: readonly HeldVip[]
   readonly table: Table
+  /** The virtual servers of keepalived.conf. */
+  readonly blocks?: readonly VirtualServer[]
   /** The real servers that are this host itself. */
   readonly localServers?: readonly string[]
   /** --no-ping */

@@ -3,10 +3,15 @@ import { isInSubnet } from '../../../../core/subnet.ts'
 import { effective } from '../../../../parsers/host/arp-settings.ts'
 import { parseCounters } from '../../../../parsers/host/counters.ts'
 import { formats } from '../../../../parsers/host/formats.ts'
-import { isPartOf, type RouteEntry } from '../../../../parsers/host/route-table.ts'
+import type { Interface } from '../../../../parsers/host/interface.ts'
+import { isPartOf, makeRouter, type RouteEntry } from '../../../../parsers/host/route-table.ts'
 import { formatPlace, isRecent } from '../../../../parsers/ipvs/connections.ts'
 import type { Table } from '../../../../parsers/ipvs/table.ts'
-import type { Deadline } from '../../../../probe/deadline.ts'
+import { type Deadline, remaining } from '../../../../probe/deadline.ts'
+import { noteHaste } from '../../../../probe/gaps.ts'
+import { mayBeRising } from '../../../../probe/host/counter-memory.ts'
+import { readDevices } from '../../../../probe/host/devices.ts'
+import { readInterfaces } from '../../../../probe/host/iproute.ts'
 import { readConnections } from '../../../../probe/host/ipvs.ts'
 import { readNeighbours } from '../../../../probe/host/neighbours.ts'
 import { readKernelFile } from '../../../../probe/host/sources.ts'
@@ -23,7 +28,7 @@ const interval = 1_000
  * With rp_filter 1, the kernel drops packets that arrive on another interface than the one to which their answers would go.
  * Strangers send such packets all the time. So the check only looks further if a route leads hosts in the network of a VIP
  * away from its interface. Either the kernel knows from before that such a host is there, or its counter rises. It does not
- * count ARP requests, which it drops too.
+ * count ARP requests, which it drops too. Without such a route, only the hosts behind other interfaces can be affected.
  */
 export async function findReversePathLoss(
   { vips, table }: Pick<PathRequest, 'vips' | 'table'>,
@@ -35,7 +40,12 @@ export async function findReversePathLoss(
   const routes4 = routes.filter(({ network }) => familyOf(network) === 4)
   for (const device of new Set(names)) {
     const detour = findDetour(device, routes4)
-    if (detour?.device === undefined || !(await isStrict(device, probes))) continue
+    if (detour?.device === undefined) {
+      const loss = await findLossOfOtherNetworks(device, routes4, table, probes, deadline)
+      if (loss !== undefined) return loss
+      continue
+    }
+    if (!(await isStrict(device, probes))) continue
     const loss = { interface: device, network: detour.network, via: detour.device }
     if (detour.prefix > 0 && (await isNeighbourThere(loss, probes, deadline))) return { ...loss, dropped: 0 }
     const before = await countDrops(probes)
@@ -48,6 +58,93 @@ export async function findReversePathLoss(
     return { ...loss, dropped, ...(isDoubtful && { isDoubtful }) }
   }
   return undefined
+}
+
+/** Packets must be dropped in so many seconds in a row: clients repeat theirs, but a burst of strays ends. */
+const minSeconds = 3
+
+/**
+ * The hosts of a second network may reach the VIP through a router, and so arrive on the interface of the default route.
+ * That interface drops no other senders. But the kernel has one counter for all interfaces, and the others drop any stray packet.
+ */
+async function findLossOfOtherNetworks(
+  name: string,
+  routes: readonly RouteEntry[],
+  table: Table,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<ReversePathLoss | undefined> {
+  const others = routes.filter(({ device, prefix }) => device !== undefined && device !== name && prefix > 0)
+  if (others.length === 0 || !hasDefault(name, routes) || !(await isStrict(name, probes))) return undefined
+  // This director is the router of real servers behind NAT, so their network needs no other one.
+  const servers = table.services
+    .values()
+    .flatMap(each => each.servers.filter(({ forward }) => forward === 'NAT'))
+  const behindNat = new Set(servers.map(({ address }) => address)).values().map(makeRouter(others))
+  const [route] = new Set(others).difference(new Set(behindNat))
+  const total = route && (await countDrops(probes))
+  if (!route || !total || !(await mayBeRising('rp-filter', total, probes, deadline))) return undefined
+  const interfaces = await readInterfaces(probes, deadline)
+  let [dropped, located] = [0, 0]
+  for (let second = 0; second < minSeconds; second++) {
+    if (remaining(deadline) < 2 * interval) {
+      noteHaste('the drops of rp_filter', probes)
+      return undefined
+    }
+    const drops = await watchDrops(name, interfaces.ok ? interfaces.value : [], probes, deadline)
+    if (drops.all === 0) return undefined
+    dropped += drops.all / minSeconds
+    located += Math.sign(drops.here)
+  }
+  return {
+    interface: name,
+    network: route.network,
+    networks: [...new Set([route, ...others].map(({ network }) => network))].slice(0, 100),
+    via: others.every(({ device }) => device === route.device) ? `${route.device}` : 'other interfaces',
+    dropped: Math.round(dropped),
+    ...(located < minSeconds && { isDoubtful: true }),
+  }
+}
+
+/** Short steps fit between the health checks on the other interfaces. */
+const steps = 10
+
+/** Counts the drops of one second. `here` are those that exceed all packets of the other interfaces in the same step. */
+async function watchDrops(
+  name: string,
+  interfaces: readonly Interface[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<{ readonly all: number; readonly here: number }> {
+  // A bond counts the packets of its links again. The same goes for a VLAN or a bridge, and the interface below it.
+  const ignored = new Set(['lo', ...interfaces.flatMap(each => (each.bonded ? each.name : []))])
+  const isStacked = interfaces.some(each => each.name === name && /vlan|bridge/.test(`${each.kind}`))
+  const countPackets = async (): Promise<[own: number, others: number]> => {
+    const devices = await readDevices('/proc/net', probes)
+    const received = new Map(devices.ok ? devices.value : [])
+    const own: number = received.get(name) ?? 0
+    const sum: number = received
+      .entries()
+      .reduce((sum, [each, packets]) => (ignored.has(each) ? sum : sum + packets), 0)
+    return [own, sum - own * (isStacked ? 2 : 1)]
+  }
+  let [all, here] = [0, 0]
+  for (let step = 0; step < steps; step++) {
+    // In this order, the packets of a step include each of its drops.
+    const [ownBefore, othersBefore] = await countPackets()
+    const before: number = (await countDrops(probes)) ?? Number.NaN
+    await pause(interval / steps, deadline)
+    const dropped: number = Math.max(0, ((await countDrops(probes)) ?? 0) - before) || 0
+    const [own, others] = await countPackets()
+    all += dropped
+    // Some drivers update their counters late, so the interface itself must show the packets.
+    here += Math.max(0, Math.min(own - ownBefore, dropped - Math.abs(others - othersBefore)))
+  }
+  return { all, here }
+}
+
+function hasDefault(name: string, routes: readonly RouteEntry[]): boolean {
+  return routes.some(({ prefix, device }) => prefix === 0 && device === name)
 }
 
 /** IPVS balances these VIPs, but has had no client lately. Otherwise they may be a gateway, or serve only an inner network. */
@@ -66,8 +163,7 @@ function findDetour(name: string, routes: readonly RouteEntry[]): RouteEntry | u
   const own = routes.filter(({ device, hasGateway, prefix }) => device === name && !hasGateway && prefix < 32)
   const others = routes.filter(({ device }) => device !== undefined && device !== name)
   const inside = others.find(route => own.some(each => isPartOf(route, each)))
-  const hasDefault = routes.some(({ prefix, device }) => prefix === 0 && device === name)
-  return inside ?? (hasDefault ? undefined : others.find(({ prefix }) => prefix === 0))
+  return inside ?? (hasDefault(name, routes) ? undefined : others.find(({ prefix }) => prefix === 0))
 }
 
 /** Hosts of the route have answered on the interface of the VIP, and not on that of the route, as a container would. */

@@ -1,6 +1,5 @@
-import { cutting, daemon, fix, look, runAfter, runCommand, untilReboot } from '../../../../core/action.ts'
-import { formatEndpoint } from '../../../../core/endpoint.ts'
-import { type Finding, joinAbout } from '../../../../core/finding.ts'
+import { cutting, fix, look, runCommand, untilReboot } from '../../../../core/action.ts'
+import type { Finding } from '../../../../core/finding.ts'
 import { say, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { count, joinWords } from '../../../../core/text.ts'
@@ -8,19 +7,19 @@ import { setTimeouts } from '../../../ipvs-commands.ts'
 import { looseRpFilter } from '../../../kernel/commands.ts'
 import { commandToSet, type Setting, setSysctls } from '../../../lasting.ts'
 import { type DirectorView, ifServing, isRealServer, listVips } from '../../director-view.ts'
-import { aboutService } from '../../packet-filter/services.ts'
 import { report } from '../rules.ts'
+import { judgeFullServices } from './full-services.ts'
 
 /** Settings with which the kernel drops packets although nothing else is wrong. */
 export function judgePathSettings(view: DirectorView): Finding[] {
-  const judges = [judgeReversePath, judgeBackupOnly, judgePorts, judgeDrops, judgeFull, judgeTimeout]
+  const judges = [judgeReversePath, judgeBackupOnly, judgePorts, judgeDrops, judgeFullServices, judgeTimeout]
   return judges.flatMap(judge => judge(view) ?? [])
 }
 
 function judgeReversePath(view: DirectorView): Finding | undefined {
   const loss = view.facts.path?.reversePath
   if (loss === undefined) return undefined
-  const { interface: device, network, via, dropped } = loss
+  const { interface: device, network, networks, via, dropped } = loss
   const isDefault = network.endsWith('/0')
   const clients = isDefault ? 'clients' : `clients of ${network.replace(/\/32$/, '')}`
   const number = dropped === 0 ? '' : `, ${count(dropped, 'packet')} in a second`
@@ -28,14 +27,17 @@ function judgeReversePath(view: DirectorView): Finding | undefined {
   const accept = [looseRpFilter(device)]
   const about = { vips: listVips(view, 4), interfaces: [device] }
   const values = { network, via, packetsPerSecond: dropped }
-  if (loss.isDoubtful) {
-    const doubt = `rp_filter drops ${count(dropped, 'packet')} in a second, but the senders are unknown: the default route leads through ${via}, not ${device}`
+  if (loss.isDoubtful || networks) {
+    const drops = `rp_filter drops ${count(dropped, 'packet')} in a second`
+    const senders: string = networks ? joinWords(networks, 3) : 'other networks'
+    const doubt = loss.isDoubtful
+      ? `${drops}, but the senders are unknown: the route to ${senders} leads through ${via}, not ${device}`
+      : `${drops} on ${device}: the route back to ${senders} leads through ${via}`
     return report('clients-filtered', doubt, {
       about,
-      case: 'if the senders may be strangers',
-      clients: 'nothing yet',
+      case: loss.isDoubtful ? 'if the senders may be strangers' : 'if only their network is known',
       values,
-      actions: [setSysctls(accept, `If clients from other networks arrive on ${quoteWord(device)}, run`)],
+      actions: [setSysctls(accept, `If clients from ${senders} arrive on ${quoteWord(device)}, run`)],
     })
   }
   // Nobody should remove a default route in a hurry.
@@ -74,28 +76,6 @@ function judgeDrops(view: DirectorView): Finding[] {
       ? [reportDrops('drop_entry', dropEntry, 'forgets connections that have just begun')]
       : []),
   ]
-}
-
-function judgeFull(view: DirectorView): Finding | undefined {
-  const full = view.facts.path?.limits?.full ?? []
-  if (full.length === 0) return undefined
-  const text = `IPVS refuses new clients of ${joinWords(full, 3)}: all real servers have reached their limit of connections`
-  // These names have no protocol.
-  const configured = Map.groupBy(view.expected?.services ?? [], ({ address = '', port, mark }) =>
-    mark === undefined ? formatEndpoint(address, port) : `fwmark ${mark}`,
-  )
-  const services = full.every(name => configured.has(name))
-    ? full.flatMap(name => configured.get(name) ?? [])
-    : []
-  return report('real-servers-full', text, {
-    about: joinAbout(services.map(aboutService)),
-    clients: ifServing(view, 'some fail'),
-    values: { virtualServers: full.length },
-    actions: [
-      look('See the limits', 'ipvsadm -Ln --thresholds'),
-      runAfter('Raise uthreshold in keepalived.conf. If somebody set them with ipvsadm,', daemon.restart),
-    ],
-  })
 }
 
 /** Browsers and pools keep connections without traffic for longer. */

@@ -153,7 +153,9 @@ async function readOther(
     holdings: addresses.value
       .filter(address => vips.has(address))
       .map(address => ({ address, interface: undefined, prefix: undefined, quiet: false, dadFailed: false })),
-    interfaces: [...devices.value].filter(name => names.has(name)).map(name => ({ name, state: 'unknown' })),
+    interfaces: [...devices.value.keys()]
+      .filter(name => names.has(name))
+      .map(name => ({ name, state: 'unknown' })),
     ...findLocalServers(servers, addresses.value),
   })
 }

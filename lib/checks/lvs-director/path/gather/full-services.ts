@@ -1,0 +1,122 @@
+/**
+ * The kernel marks a real server as full when it reaches uthreshold, and removes the mark below a lower threshold. No file
+ * shows the mark. So between the two thresholds, only an earlier run can tell that the real server was full.
+ */
+import { formatEndpoint } from '../../../../core/endpoint.ts'
+import { formatService } from '../../../../core/service.ts'
+import { findLowerThreshold, type TableThresholds, type Thresholds } from '../../../../parsers/ipvs/limits.ts'
+import { findScheduler } from '../../../../parsers/ipvs/schedulers.ts'
+import type { TableServer, TableService } from '../../../../parsers/ipvs/table.ts'
+import type { RealServer, VirtualServer } from '../../../../parsers/keepalived/model.ts'
+import { servicesOf } from '../../../../parsers/keepalived/services.ts'
+import type { Deadline } from '../../../../probe/deadline.ts'
+import { findRises } from '../../../../probe/host/counter-memory.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import { type FullServer, type FullService, fullStates } from '../facts.ts'
+import type { PathRequest } from './request.ts'
+
+/** Each real server needs two entries in the stored file. */
+const maxStored: number = 100
+
+/**
+ * The virtual servers that refuse new clients because of uthreshold, or may do so.
+ * @param ofKernel only root may read them. Otherwise the thresholds of keepalived.conf count
+ */
+export async function findFullServices(
+  { table, blocks = [] }: Pick<PathRequest, 'table' | 'blocks'>,
+  ofKernel: TableThresholds | undefined,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<FullService[] | undefined> {
+  const configured = new Map<string, VirtualServer>()
+  // A short line can configure a huge range.
+  for (const block of blocks.filter(({ realServers }) => realServers.some(({ upper }) => upper > 0)))
+    for (const service of servicesOf(block).take(table.services.size))
+      configured.set(formatService(service), block)
+  let hasLimits: boolean = false
+  const candidates = [...table.services].flatMap(([key, service]) => {
+    const block: VirtualServer | undefined = configured.get(key)
+    const used: TableServer[] = service.servers.filter(({ weight }) => weight > 0)
+    const servers: FullServer[] = used.flatMap(server => {
+      const limits: Thresholds | undefined = ofKernel
+        ? ofKernel.get(key)?.get(formatEndpoint(server.address, server.port))
+        : block?.realServers.find(each => isSame(each, server))
+      if (!limits?.upper) return []
+      hasLimits = true
+      return rateServer(server, limits, ofKernel !== undefined, service)
+    })
+    const { hashes, fallback = '' } = findScheduler(service.scheduler)
+    const isHashed: boolean = hashes !== undefined && block?.flags.includes(fallback) === false
+    return servers.length > 0 && (isHashed || servers.length === used.length)
+      ? {
+          key,
+          vip: service.service.kind === 'address' ? service.service.address : undefined,
+          servers,
+          isHashed,
+        }
+      : []
+  })
+  if (!hasLimits) return undefined
+  const all = candidates.flatMap(({ key, servers }) => servers.map(server => ({ key, server })))
+  const earlier: Set<FullServer> = await selectFullEarlier(all.slice(0, maxStored), probes, deadline)
+  return candidates.flatMap(({ servers, ...service }) => {
+    const sorted: FullServer[] = servers
+      .map((each): FullServer => (earlier.has(each) ? { ...each, state: 'full earlier' } : each))
+      .toSorted((one, other) => fullStates.indexOf(one.state) - fullStates.indexOf(other.state))
+    // A hash without fallback refuses the clients of each full real server. Other schedulers need just one with room.
+    return sorted.slice(service.isHashed ? -1 : 0).map(each => ({ ...each, ...service }))[0] ?? []
+  })
+}
+
+/** Only NAT can change the port. */
+function isSame({ address, method, port }: RealServer, server: TableServer): boolean {
+  return address === server.address && (method !== 'NAT' || !port || port === server.port)
+}
+
+/** Returns nothing for a real server that has room for certain. */
+function rateServer(
+  { address, port, active = 0, inactive = 0 }: TableServer,
+  limits: Thresholds,
+  isOfKernel: boolean,
+  { persistence }: TableService,
+): FullServer | [] {
+  const { upper } = limits
+  const [connections, lower] = [active + inactive, findLowerThreshold(limits)]
+  if (connections < lower) return []
+  // Persistent clients pass a full real server. Otherwise more connections suggest that keepalived has not loaded the limit.
+  const isFull: boolean = isOfKernel || persistence ? connections >= upper : connections === upper
+  return {
+    name: formatEndpoint(address, port),
+    connections,
+    upper,
+    lower,
+    state: isFull ? 'full' : 'unknown',
+  }
+}
+
+/**
+ * The real servers that an earlier run has seen full. That ends if a run sees one below its lower threshold, with another
+ * uthreshold, or with more connections than before.
+ */
+async function selectFullEarlier(
+  all: readonly { readonly key: string; readonly server: FullServer }[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Set<FullServer>> {
+  const named = all.map(({ key, server }) => [`${key} ${server.name} ${server.upper}`, server] as const)
+  // The first counter rises when the real server leaves its limit.
+  const counters = named.flatMap(([name, { state, connections }]): [string, number][] => [
+    [`${name} below`, Number(state !== 'full')],
+    [name, connections],
+  ])
+  const place = { name: 'uthreshold', keptMs: 3_600_000 }
+  const rises = await findRises(async () => new Map(counters), probes, deadline, place)
+  const ageOf = (name: string): number => rises.get(name)?.ago ?? Number.MAX_VALUE
+  return new Set(
+    named.flatMap(([name, server]) =>
+      server.state !== 'full' && rises.has(`${name} below`) && ageOf(`${name} below`) <= ageOf(name)
+        ? server
+        : [],
+    ),
+  )
+}

@@ -1,0 +1,23 @@
+import type { Facts } from '../facts.ts'
+import { readSent } from '../normalize/findings.ts'
+import type { Problem } from '../problem.ts'
+
+/**
+ * A director cannot see whether real servers just below their uthreshold are still full, so it only sends advice. That becomes
+ * a problem if the test request fails through the VIP, although a real server answers directly.
+ */
+export function judgeFullServices(facts: Facts): Problem[] {
+  return facts.directors.flatMap(({ name: host, shares }) =>
+    shares.flatMap(sent => {
+      if (sent.rule !== 'real-servers-full') return []
+      const advice: Problem = readSent(sent, { host, check: 'check_lvs_director' }, facts)
+      const refusing = [...(advice.services ?? [])].filter(
+        ({ answers, servers, findDirect }) =>
+          !answers.or(true) && servers.some(each => findDirect(each)?.answers),
+      )
+      return refusing.length === 0
+        ? []
+        : { ...advice, services: new Set(refusing), state: 'CRITICAL', clients: 'some fail' }
+    }),
+  )
+}
