@@ -13,6 +13,7 @@ import {
 } from '../../probe/host/keepalived-config.ts'
 import { readLocalAddresses } from '../../probe/host/local-addresses.ts'
 import { readNetwork } from '../../probe/host/processes.ts'
+import { netFolder } from '../../probe/host/sources.ts'
 import { type Outcome, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { readSettled } from '../../probe/second-look.ts'
@@ -146,7 +147,7 @@ async function readBoth(options: DriftOptions, probes: Probes, deadline: Deadlin
   }
   if (!value.virtualServers.some(({ haSuspend }) => haSuspend)) return facts
   const { pid } = table.value
-  const addresses = await readLocalAddresses(pid === undefined ? '/proc/net' : `/proc/${pid}/net`, probes)
+  const addresses = await readLocalAddresses(netFolder(pid), probes)
   return { ...facts, addresses }
 }
 

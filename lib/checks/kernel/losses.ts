@@ -1,10 +1,9 @@
 /** The kernel counts since the start of the host, so only a comparison with an earlier run shows a present fault. */
-import { parseStatistics } from '../../parsers/host/counters.ts'
-import { formats } from '../../parsers/host/formats.ts'
+
 import type { BondedLink } from '../../parsers/host/interface.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import { findRises } from '../../probe/host/counter-memory.ts'
-import { readKernelFile } from '../../probe/host/sources.ts'
+import { readKernelCounters } from '../../probe/host/kernel-counters.ts'
 import type { Outcome } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { Losses } from './facts.ts'
@@ -44,8 +43,7 @@ export async function findLosses(
 
 /** A full table drops the packet, or an older entry. Two packets that race for one entry count as `drop` and `insert_failed`. */
 async function countDrops(probes: Probes): Promise<number | undefined> {
-  const text = await readKernelFile('/proc/net/stat/nf_conntrack', 1_000_000, formats.conntrack, probes)
-  if (!text.ok) return undefined
-  const all: ReadonlyMap<string, number> = parseStatistics(text.value)
+  const all = await readKernelCounters(['stat/nf_conntrack'], probes)
+  if (all.size === 0) return undefined
   return (all.get('drop') ?? 0) + (all.get('early_drop') ?? 0) - (all.get('insert_failed') ?? 0)
 }

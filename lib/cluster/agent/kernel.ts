@@ -1,4 +1,5 @@
 /** The settings and the connections of IPVS, for predictions. */
+
 import { type NoteSource, reportSource } from '../../balancers/source.ts'
 import type { DriftFacts, ExpectedFacts } from '../../checks/ipvs-drift/facts.ts'
 import type { LocalFacts } from '../../checks/lvs-director/facts.ts'
@@ -11,7 +12,7 @@ import { type Connection, parseConnections } from '../../parsers/ipvs/connection
 import type { TableService } from '../../parsers/ipvs/table.ts'
 import { withinSeconds } from '../../probe/deadline.ts'
 import { readServiceCounters } from '../../probe/host/ipvs.ts'
-import { readKernelFileStart } from '../../probe/host/sources.ts'
+import { netFolder, readKernelFileStart } from '../../probe/host/sources.ts'
 import { readSysctl } from '../../probe/host/sysctl.ts'
 import type { Failure, Outcome } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
@@ -52,7 +53,7 @@ export async function readKernel(pid: number | undefined, probes: Probes): Promi
 }
 
 function readList(pid: number | undefined, probes: Probes): Promise<Outcome<string>> {
-  const path = `/proc/${pid === undefined ? '' : `${pid}/`}net/ip_vs_conn_sync`
+  const path = `${netFolder(pid)}/ip_vs_conn_sync`
   return readKernelFileStart(path, sampleSize, formats.connections, probes)
 }
 

@@ -6,13 +6,13 @@ import { followCounters, type Reading } from '../../balancers/traffic/counters.t
 import { findHarm } from '../../balancers/traffic/harm.ts'
 import { resentLimits, type Traffic } from '../../balancers/traffic/traffic.ts'
 import { splitAddress } from '../../balancers/tree.ts'
-import { parseCounters } from '../../parsers/host/counters.ts'
 import { formats } from '../../parsers/host/formats.ts'
 import { isUnanswered } from '../../parsers/host/neighbour.ts'
 import { type PeerSegments, parsePeerSegments } from '../../parsers/host/resources.ts'
 import { remaining } from '../../probe/deadline.ts'
+import { readKernelCounters } from '../../probe/host/kernel-counters.ts'
 import { readNeighbours } from '../../probe/host/neighbours.ts'
-import { askProgram, readKernelFile } from '../../probe/host/sources.ts'
+import { askProgram } from '../../probe/host/sources.ts'
 import type { Segments } from '../wire/traffic.ts'
 import type { Context } from './run-check.ts'
 
@@ -62,9 +62,7 @@ export async function watchSegments(
 
 /** Only segments with data count. A scan or a dead back end repeats handshakes, and a late answer causes needless copies. */
 async function readSegments({ probes }: Context): Promise<Reading | undefined> {
-  const read = (name: string) => readKernelFile(`/proc/net/${name}`, 1_000_000, formats.counters, probes)
-  const texts = await Promise.all([read('snmp'), read('netstat')])
-  const all = new Map(texts.flatMap(text => (text.ok ? [...parseCounters(text.value)] : [])))
+  const all = await readKernelCounters(['snmp', 'netstat'], probes)
   const get = (name: string): number => all.get(name) ?? Number.NaN
   const resent: number = get('RetransSegs') - get('TCPSynRetrans')
   const needless: number = all.get('TCPDSACKRecvSegs') ?? get('TCPDSACKRecv')

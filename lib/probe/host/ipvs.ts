@@ -13,7 +13,7 @@ import type { Probes } from '../probes.ts'
 import { installCommand } from './install-command.ts'
 import { runPrivileged } from './privileged.ts'
 import { readOutput } from './program-output.ts'
-import { readKernelFileStart } from './sources.ts'
+import { netFolder, readKernelFileStart } from './sources.ts'
 import { parseTextFile, readTextFile } from './text-file.ts'
 
 type Asking = Pick<Probes, 'command' | 'findProgram' | 'readFile' | 'thisHost'>
@@ -58,7 +58,7 @@ export async function readProcTable(
   pid: number | undefined,
   probes: Pick<Probes, 'readFile'>,
 ): Promise<ProcAnswer> {
-  const net = pid === undefined ? '/proc/net' : `/proc/${pid}/net`
+  const net = netFolder(pid)
   const path = `${net}/ip_vs`
   let text = ''
   let before: string | undefined
@@ -78,7 +78,7 @@ export async function readStatistics(
   pid: number | undefined,
   probes: Pick<Probes, 'readFile'>,
 ): Promise<Outcome<Forwarded>> {
-  const path = pid === undefined ? '/proc/net/ip_vs_stats' : `/proc/${pid}/net/ip_vs_stats`
+  const path = `${netFolder(pid)}/ip_vs_stats`
   return parseTextFile(path, 65_536, parseStatistics, probes)
 }
 
@@ -87,7 +87,7 @@ export async function readLiveStatistics(
   pid: number | undefined,
   probes: Pick<Probes, 'readFile'>,
 ): Promise<Outcome<Forwarded>> {
-  const path = `/proc/${pid === undefined ? '' : `${pid}/`}net/ip_vs_stats_percpu`
+  const path = `${netFolder(pid)}/ip_vs_stats_percpu`
   return parseTextFile(path, 1_000_000, parseProcessorStatistics, probes)
 }
 
@@ -127,7 +127,7 @@ export async function readConnections(
   probes: Pick<Probes, 'readFileStart'>,
   origin?: 'SYNC',
 ): Promise<Outcome<readonly Connection[]>> {
-  const path = pid === undefined ? '/proc/net/ip_vs_conn_sync' : `/proc/${pid}/net/ip_vs_conn_sync`
+  const path = `${netFolder(pid)}/ip_vs_conn_sync`
   const content = await readKernelFileStart(path, sampleSize, formats.connections, probes)
   return content.ok ? success(parseConnections(content.value, origin)) : content
 }

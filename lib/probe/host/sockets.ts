@@ -1,5 +1,4 @@
 import { look } from '../../core/action.ts'
-import { parseCounters } from '../../parsers/host/counters.ts'
 import { formats } from '../../parsers/host/formats.ts'
 import {
   type AnsweredConnection,
@@ -13,6 +12,7 @@ import type { Socket } from '../../parsers/host/socket.ts'
 import type { Deadline } from '../deadline.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
+import { readKernelCounters } from './kernel-counters.ts'
 import { readOutput } from './program-output.ts'
 import { askProgram, readKernelFile } from './sources.ts'
 import { parseTextFile } from './text-file.ts'
@@ -117,8 +117,7 @@ export async function countConnections(
   probes: Asking,
   deadline: Deadline,
 ): Promise<ReadonlyMap<string, number> | undefined> {
-  const counters = await readKernelFile('/proc/net/snmp', 65_536, formats.counters, probes)
-  const all = counters.ok ? parseCounters(counters.value).get('CurrEstab') : undefined
+  const all = (await readKernelCounters(['snmp'], probes)).get('CurrEstab')
   if (all === undefined || all > mostConnections) return undefined
   const filter: string = [...new Set(ports)].map(port => `sport = :${port}`).join(' or ')
   const words: string[] = ['ss', '-Htn', 'state', 'established', filter]

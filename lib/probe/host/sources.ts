@@ -11,6 +11,11 @@ import type { Probes } from '../probes.ts'
 import type { CommandResult } from '../programs/command.ts'
 import { readOutput } from './program-output.ts'
 
+/** The folder with the network files of a process, or of the check itself. */
+export function netFolder(pid: number | undefined): string {
+  return pid === undefined ? '/proc/net' : `/proc/${pid}/net`
+}
+
 /** A missing file is not a gap: this kernel lacks the feature, or the process has ended. */
 export async function readKernelFile(
   path: string,

@@ -128,8 +128,14 @@ const noSockets = lasting({
 })
 
 const full = {
-  ...{ key: 'TCP 192.0.2.10:8000', vip: '192.0.2.10', isHashed: false, name: '192.0.2.21:8000' },
-  ...{ connections: 20, upper: 20, lower: 15, state: 'full' },
+  key: 'TCP 192.0.2.10:8000',
+  vip: '192.0.2.10',
+  isHashed: false,
+  name: '192.0.2.21:8000',
+  connections: 20,
+  upper: 20,
+  lower: 15,
+  state: 'full',
 } as const
 const inner = '198.51.100.0/24'
 const ofInnerNetwork = { interface: 'eth0', network: inner, networks: [inner], via: 'eth1', dropped: 4 }
@@ -612,12 +618,12 @@ export const pathProblems = {
     'an earlier run has seen them full': {
       facts: master(withPath({ full: [{ ...full, connections: 18, state: 'full earlier' }] })),
       state: 'WARNING',
-      names: ['uthreshold 20', 'fewer than 15'],
+      names: ['uthreshold 20', 'below 15'],
     },
     'no run has seen them full': {
       facts: master(withPath({ full: [{ ...full, connections: 18, state: 'unknown' }] })),
       state: 'OK',
-      names: ['uthreshold 20', 'fewer than 15'],
+      names: ['uthreshold 20', 'below 15'],
     },
     'no run has seen them full, but the kernel logs rejections': {
       facts: master(

@@ -154,9 +154,9 @@ const cases: [path: string, text: string, read: Read, expected: unknown][] = [
     ] as const,
     [
       'stat/nf_conntrack',
-      `entries  insert_failed drop early_drop\n${printf('%08x  %08x %08x %08x\n').repeat(4_096)}`,
+      `entries  insert_failed drop early_drop\n${printf('%08x  %08x %08x %08x\n').repeat(8_192)}`,
       'drop',
-      4_096 * uint,
+      8_192 * uint,
     ] as const,
   ].map(([file, text, name, value]): (typeof cases)[number] => [
     `/proc/net/${file}`,

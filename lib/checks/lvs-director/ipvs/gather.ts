@@ -5,7 +5,7 @@ import { formats } from '../../../parsers/host/formats.ts'
 import { findSyncDaemons, type SyncRole } from '../../../parsers/host/sync-sockets.ts'
 import type { Table } from '../../../parsers/ipvs/table.ts'
 import { readProcTable, readStatistics } from '../../../probe/host/ipvs.ts'
-import { readKernelFile } from '../../../probe/host/sources.ts'
+import { netFolder, readKernelFile } from '../../../probe/host/sources.ts'
 import { readSysctl } from '../../../probe/host/sysctl.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
@@ -31,7 +31,7 @@ export async function gatherTable(
     const hint = [look('Run the check there', `ip netns exec ${quoteWord(namespace)} check_lvs_director`)]
     return { ipvs: failure('denied', text, hint) }
   }
-  const path = pid === undefined ? '/proc/net/ip_vs' : `/proc/${pid}/net/ip_vs`
+  const path = `${netFolder(pid)}/ip_vs`
   if (table.value === 'no-module') {
     return { ipvs: success({ from: path, noModule: true, services: 0, destinations: 0 }) }
   }
@@ -51,7 +51,7 @@ export async function gatherSyncDaemons(
   pid: number | undefined,
   probes: Probes,
 ): Promise<Outcome<readonly SyncRole[]>> {
-  const net = pid === undefined ? '/proc/net' : `/proc/${pid}/net`
+  const net = netFolder(pid)
   const path = `${net}/${familyOf(group) === 6 ? 'udp6' : 'udp'}`
   const content = await readKernelFile(path, socketLimit, formats.sockets, probes)
   return content.ok ? success(findSyncDaemons(content.value, group, port)) : content

@@ -1,12 +1,13 @@
 /** The full queue of a port drops new connections. The kernel counts that, so a look also sees a burst that has just ended. */
+
 import { presentSeconds } from '../../../balancers/traffic/traffic.ts'
 import type { LocalFacts } from '../../../checks/lvs-realserver/facts.ts'
-import { parseCounters } from '../../../parsers/host/counters.ts'
 import { formats } from '../../../parsers/host/formats.ts'
 import { parseListenQueues } from '../../../parsers/host/resources.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import type { Rise } from '../../../probe/host/counter-memory.ts'
-import { askProgram, readKernelFile } from '../../../probe/host/sources.ts'
+import { readKernelCounters } from '../../../probe/host/kernel-counters.ts'
+import { askProgram } from '../../../probe/host/sources.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import type { Shortages } from './facts.ts'
 
@@ -26,9 +27,8 @@ export async function readQueueCounters(
       path?.files !== undefined ||
       programs.some(({ full }) => full?.length),
   )
-  const read = async (file: string, name: string): Promise<[string, number][]> => {
-    const text = await readKernelFile(`/proc/net/${file}`, 1_000_000, formats.counters, probes)
-    const value: number | undefined = text.ok ? parseCounters(text.value).get(name) : undefined
+  const read = async (file: 'snmp' | 'netstat', name: string): Promise<[string, number][]> => {
+    const value: number | undefined = (await readKernelCounters([file], probes)).get(name)
     return value === undefined ? [] : [[name, value]]
   }
   const overflows = isReported ? [] : await read('netstat', 'ListenOverflows')

@@ -90,9 +90,12 @@ function describeOwnServices({ services, directors: [director] }: Cluster): stri
 const mostRemarks = 3
 
 /** Explains uneven shares in the picture. A standby has only copies of the connections, and maintenance needs no remark. */
-export function describeShares({ directors, planned, index }: Cluster): string[] {
+export function describeShares({ directors, services, planned, index }: Cluster): string[] {
   const advice = directors.flatMap(({ isActive, shares }) => (isActive ? shares : []))
+  // A test request decides whether real servers close to their uthreshold are full.
+  const isDecided = (key: string): boolean => services.some(each => each.key === key && each.test === 'asked')
   const texts = advice
+    .filter(({ rule, about }) => rule !== 'real-servers-full' || !about?.services?.every(isDecided))
     .filter(({ about }) => !about?.realServers?.every(address => planned.includes(index.nameOf(address))))
     .map(({ text, phrase = text }) =>
       spell(phrase, ({ text, address = '' }) =>

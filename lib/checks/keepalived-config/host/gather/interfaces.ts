@@ -6,7 +6,7 @@ import type { Model, NamedInterface } from '../../../../parsers/keepalived/model
 import type { Outcome } from '../../../../probe/outcome.ts'
 import type { HostDiagnostic } from '../rules.ts'
 
-type Names = Pick<ReadonlySet<string>, 'has'>
+type Names = ReadonlySet<string> | ReadonlyMap<string, unknown>
 
 /** The file may be right, but belong to another director. */
 export const useCopy = fix('For a file of another host, use --copy')
@@ -52,8 +52,8 @@ function lintUse(
   return [{ rule: 'interface-missing', text, hint: hintFor(present), ...facts }]
 }
 
-function hintFor(present: ReadonlySet<string>): Action[] {
-  const others = [...present].filter(name => name !== 'lo').sort()
+function hintFor(present: Names): Action[] {
+  const others = [...present.keys()].filter(name => name !== 'lo').sort()
   const names = others.length === 0 ? 'it has only lo' : listSome(others, 6)
   return [fix(`Write an interface of this host (${names})`), useCopy]
 }

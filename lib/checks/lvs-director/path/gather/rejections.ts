@@ -2,14 +2,13 @@
  * A director rejects a packet that is too large with an ICMP error. That is normal: it is how a sender discovers the MTU of
  * its path. So the check compares these errors with the bytes that pass afterwards.
  */
-import { parseCounters, parseCounters6 } from '../../../../parsers/host/counters.ts'
-import { formats } from '../../../../parsers/host/formats.ts'
+
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { noteGap, noteHaste } from '../../../../probe/gaps.ts'
 import { mayBeRising } from '../../../../probe/host/counter-memory.ts'
 import { readLiveStatistics, readStatistics } from '../../../../probe/host/ipvs.ts'
+import { readKernelCounters } from '../../../../probe/host/kernel-counters.ts'
 import { readLink } from '../../../../probe/host/link.ts'
-import { readKernelFile } from '../../../../probe/host/sources.ts'
 import { failure } from '../../../../probe/outcome.ts'
 import { isStarved } from '../../../../probe/overload.ts'
 import { pause } from '../../../../probe/pause.ts'
@@ -23,20 +22,8 @@ type Family = (typeof families)[number]
 
 /** The kernel has a file for each family. Its IPv4 errors are also those for closed ports and for rules with REJECT. */
 const sources = {
-  4: {
-    file: 'snmp',
-    format: formats.counters,
-    parse: parseCounters,
-    sent: 'OutDestUnreachs',
-    routed: 'FragFails',
-  },
-  6: {
-    file: 'snmp6',
-    format: formats.counters6,
-    parse: parseCounters6,
-    sent: 'Icmp6OutPktTooBigs',
-    routed: 'Ip6FragFails',
-  },
+  4: { file: 'snmp', sent: 'OutDestUnreachs', routed: 'FragFails' },
+  6: { file: 'snmp6', sent: 'Icmp6OutPktTooBigs', routed: 'Ip6FragFails' },
 } as const
 
 /** Milliseconds between two readings, and for the rest of the check. */
@@ -67,10 +54,9 @@ async function readErrors(
   family: Family,
   probes: Probes,
 ): Promise<Record<Bottleneck['of'], number> | undefined> {
-  const { file, format, parse, sent, routed } = sources[family]
-  const text = await readKernelFile(`/proc/net/${file}`, 65_536, format, probes)
-  const counters = text.ok ? parse(text.value) : undefined
-  const [all, answers] = [counters?.get(sent), counters?.get(routed)]
+  const { file, sent, routed } = sources[family]
+  const counters = await readKernelCounters([file], probes)
+  const [all, answers] = [counters.get(sent), counters.get(routed)]
   return all === undefined || answers === undefined ? undefined : { requests: all - answers, answers }
 }
 

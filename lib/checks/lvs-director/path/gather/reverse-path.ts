@@ -1,8 +1,6 @@
 import { familyOf } from '../../../../core/address.ts'
 import { isInSubnet } from '../../../../core/subnet.ts'
 import { effective } from '../../../../parsers/host/arp-settings.ts'
-import { parseCounters } from '../../../../parsers/host/counters.ts'
-import { formats } from '../../../../parsers/host/formats.ts'
 import type { Interface } from '../../../../parsers/host/interface.ts'
 import { isPartOf, makeRouter, type RouteEntry } from '../../../../parsers/host/route-table.ts'
 import { formatPlace, isRecent } from '../../../../parsers/ipvs/connections.ts'
@@ -13,8 +11,8 @@ import { mayBeRising } from '../../../../probe/host/counter-memory.ts'
 import { readDevices } from '../../../../probe/host/devices.ts'
 import { readInterfaces } from '../../../../probe/host/iproute.ts'
 import { readConnections } from '../../../../probe/host/ipvs.ts'
+import { readKernelCounters } from '../../../../probe/host/kernel-counters.ts'
 import { readNeighbours } from '../../../../probe/host/neighbours.ts'
-import { readKernelFile } from '../../../../probe/host/sources.ts'
 import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { readSetting } from '../../../kernel/gather.ts'
@@ -187,6 +185,5 @@ async function isStrict(device: string, probes: Pick<Probes, 'readFile'>): Promi
 }
 
 async function countDrops(probes: Pick<Probes, 'readFile'>): Promise<number | undefined> {
-  const text = await readKernelFile('/proc/net/netstat', 65_536, formats.counters, probes)
-  return text.ok ? parseCounters(text.value).get('IPReversePathFilter') : undefined
+  return (await readKernelCounters(['netstat'], probes)).get('IPReversePathFilter')
 }

@@ -56,5 +56,5 @@ function describeCause(
   if (state === 'full')
     return `${isHashed ? `${name} has reached its` : 'all real servers have reached their'} limit of connections (uthreshold ${upper})`
   const reached: string = `${name} has reached uthreshold ${upper},`
-  return `${concluded === 'unknown' ? `if ${reached} it` : `${reached} and`} stays full until fewer than ${lower} of its ${connections} connections remain`
+  return `${concluded === 'unknown' ? `if ${reached} it` : `${reached} and`} stays full until its ${connections} connections fall below ${lower}`
 }

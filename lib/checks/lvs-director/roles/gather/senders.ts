@@ -1,8 +1,6 @@
 import { familyOf } from '../../../../core/address.ts'
-import { formats } from '../../../../parsers/host/formats.ts'
-import { parseCounters } from '../../../../parsers/host/counters.ts'
 import { type Deadline, remaining } from '../../../../probe/deadline.ts'
-import { readKernelFile } from '../../../../probe/host/sources.ts'
+import { readKernelCounters } from '../../../../probe/host/kernel-counters.ts'
 import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { ExpectedFacts, ExpectedInstance, NetworkFacts } from '../../facts.ts'
@@ -91,10 +89,7 @@ async function hearAdverts(
   probes: Probes,
   deadline: Deadline,
 ): Promise<boolean | undefined> {
-  const count = async () => {
-    const file = await readKernelFile('/proc/net/netstat', 64 * 1024, formats.counters, probes)
-    return file.ok ? parseCounters(file.value).get('InMcastPkts') : undefined
-  }
+  const count = async () => (await readKernelCounters(['netstat'], probes)).get('InMcastPkts')
   const before = await count()
   if (before === undefined) return undefined
   const began = deadline.elapsed()

@@ -1,9 +1,7 @@
-import { parseCounters, parseCounters6, parseStatistics } from '../../../../parsers/host/counters.ts'
-import { type Format, formats } from '../../../../parsers/host/formats.ts'
 import { isUnanswered } from '../../../../parsers/host/neighbour.ts'
 import { type Deadline, remaining } from '../../../../probe/deadline.ts'
+import { readKernelCounters } from '../../../../probe/host/kernel-counters.ts'
 import { readNeighbours } from '../../../../probe/host/neighbours.ts'
-import { readKernelFile } from '../../../../probe/host/sources.ts'
 import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { countRefused, type LostAnswers } from '../facts.ts'
@@ -28,17 +26,8 @@ export async function readCounters(
   probes: Pick<Probes, 'readFile'>,
   names: readonly string[] = watched,
 ): Promise<Counters> {
-  const read = async (name: string, format: Format, parse: (text: string) => Counters) => {
-    const text = await readKernelFile(`/proc/net/${name}`, 1_000_000, format, probes)
-    return text.ok ? [...parse(text.value)] : []
-  }
-  const all = await Promise.all([
-    read('snmp', formats.counters, parseCounters),
-    read('netstat', formats.counters, parseCounters),
-    read('snmp6', formats.counters6, parseCounters6),
-    read('stat/nf_conntrack', formats.conntrack, parseStatistics),
-  ])
-  return new Map(all.flat().filter(([name]) => names.includes(name)))
+  const all = await readKernelCounters(['snmp', 'netstat', 'snmp6', 'stat/nf_conntrack'], probes)
+  return new Map([...all].filter(([name]) => names.includes(name)))
 }
 
 /** Counters that are higher now. Their absolute values say nothing: they count since the start of the host. */
