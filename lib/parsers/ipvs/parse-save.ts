@@ -1,7 +1,7 @@
 import { formatService } from '../../core/service.ts'
 import { addServer, type ServiceDraft } from './drafts.ts'
 import { refuseName } from './field.ts'
-import { correctSaved, parseRule } from './rule.ts'
+import { correctSaved, readRule } from './rule.ts'
 import type { RuleContext } from './rule-values.ts'
 import { TableError } from './table-error.ts'
 
@@ -12,7 +12,7 @@ const ofSavedTable: RuleContext = { findHost: refuseName, findPort: refuseName, 
 export function readSavedLines(lines: Iterable<string>): ServiceDraft[] {
   const drafts = new Map<string, ServiceDraft>()
   for (const line of lines) {
-    const rule = /^[ \t]*#/.test(line) ? undefined : parseRule(correctSaved(line), ofSavedTable)
+    const rule = /^[ \t]*#/.test(line) ? undefined : readRule(correctSaved(line), ofSavedTable)
     if (rule === undefined) continue
     const { command, entry, server } = rule
     if (entry === undefined || !/^-[Aa]$/.test(command))

@@ -91,7 +91,7 @@ interface Values {
  * Returns undefined for an empty line.
  * @throws a TableError if the meaning of the line is unclear
  */
-export function parseRule(line: string, context: RuleContext): Rule | undefined {
+export function readRule(line: string, context: RuleContext): Rule | undefined {
   // config_stream.c skips this word wherever it stands.
   const words: string[] = splitWords(line.replaceAll('\r', ' ')).filter(word => word !== 'ipvsadm')
   if (words.length === 0) return undefined
@@ -114,7 +114,8 @@ export function parseRule(line: string, context: RuleContext): Rule | undefined 
   const { given, service, endpoint } = values
   for (const [key, [name]] of given)
     if (key !== command && !allowed.includes(key)) context.refuse(`${command} has no option ${name}`)
-  for (const options of conflicts) {
+  // A large table has many rules, and most have none of these options.
+  for (const options of command === '-L' || given.has('--tun-type') ? conflicts : []) {
     const [one, other] = options.filter(each => given.has(each))
     if (other !== undefined) context.refuse(`${one} and ${other} exclude each other`)
   }

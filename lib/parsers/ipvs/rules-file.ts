@@ -4,7 +4,7 @@ import { explainLookalike, toAscii } from '../../core/lookalike.ts'
 import { formatService } from '../../core/service.ts'
 import { applyRule } from './apply-rule.ts'
 import { finishDrafts, type ServiceDraft } from './drafts.ts'
-import { correctSaved, parseRule, type Rule, removeShellSyntax } from './rule.ts'
+import { correctSaved, type Rule, readRule, removeShellSyntax } from './rule.ts'
 import { OptionError } from './rule-options.ts'
 import type { RuleContext } from './rule-values.ts'
 import type { TableService } from './table.ts'
@@ -54,7 +54,7 @@ export function isScript(text: string): boolean {
   return text.startsWith('#!') && !/^[ \t]{0,80}-/m.test(text)
 }
 
-const maxUnclearLines: number = 100
+const maxMistakes: number = 10_000
 const maxLineLength: number = 4_000
 
 /** @param byShell a shell runs the file: it knows comments and paths, and continues after each mistake */
@@ -62,7 +62,8 @@ export function parseRulesFile(text: string, host: RulesHost, byShell = false): 
   const table = new Map<string, ServiceDraft>()
   const problems = new Map<RulesProblem['effect'], RulesProblem>()
   let servedAtStop: ReadonlySet<string> | undefined
-  let unclear = 0
+  let isComplete = true
+  let mistakes = 0
   let number = 0
   const note = (effect: RulesProblem['effect'], text: string): void => {
     if (servedAtStop !== undefined) return
@@ -83,10 +84,13 @@ export function parseRulesFile(text: string, host: RulesHost, byShell = false): 
         const effect = isUnknown ? 'unknown' : byShell || error instanceof OptionError ? 'skips' : 'stops'
         note(effect, explain(line, error, byShell))
       }
+      if ((error !== undefined || rule instanceof TableError) && ++mistakes === maxMistakes) {
+        isComplete = false
+        break
+      }
     }
-    if (rule instanceof TableError) {
-      if (++unclear === maxUnclearLines) break
-    } else if (rule !== undefined) {
+    if (rule instanceof TableError) isComplete = false
+    else if (rule !== undefined) {
       const key: string | undefined = rule.entry && formatService(rule.entry.service)
       if (rule.command === '-L' && key !== undefined && !table.has(key) && !byShell)
         note('stops', `-L cannot find ${key}`)
@@ -97,7 +101,7 @@ export function parseRulesFile(text: string, host: RulesHost, byShell = false): 
   return {
     services: [...finishDrafts([...table.values()]).values()],
     problems: [...problems.values()],
-    isComplete: unclear === 0,
+    isComplete,
     losesService: table.keys().some(key => servedAtStop?.has(key) === false),
   }
 }
@@ -108,7 +112,7 @@ function tryRule(line: string, host: RulesHost, isStrict: boolean): Rule | Table
     if (isStrict) throw new TableError(text)
   }
   try {
-    return parseRule(line, { ...host, refuse })
+    return readRule(line, { ...host, refuse })
   } catch (error) {
     if (error instanceof TableError) return error
     throw error

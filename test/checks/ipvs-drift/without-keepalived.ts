@@ -47,6 +47,15 @@ function withBootFile(text: string, table: string, files: Record<string, string>
   return { argv, probes: probes && { ...probes, resolve } }
 }
 
+/** The user of the check may not read the file of the boot. */
+function withDeniedFile(table: string) {
+  const { argv, probes } = withBootFile(webUp, table)
+  if (probes === undefined) throw new Error('the host has no probes')
+  const readFile: typeof probes.readFile = async (path, ...rest) =>
+    path === '/etc/ipvsadm.rules' ? failure('denied', `cannot read ${path}`) : probes.readFile(path, ...rest)
+  return { argv, probes: { ...probes, readFile } }
+}
+
 const commented = webUp.replace('\n', '\n  # web servers\n')
 const withPaths = webUp.replace(/^-/gm, '/sbin/ipvsadm -')
 const named = webUp.replaceAll(':80', ':http').replace('192.0.2.11', 'web1')
@@ -107,6 +116,16 @@ const faultyFiles: Scenarios = {
     ...withBootFile(named.replace('web1', 'web9'), allDrained),
     state: 'CRITICAL',
     rules: ['no-real-server', 'config-error'],
+  },
+  'the rules file is unreadable': {
+    ...withDeniedFile(webUp),
+    state: 'UNKNOWN',
+    rules: ['config-unreadable'],
+  },
+  'the rules file is unreadable, and no real server is usable': {
+    ...withDeniedFile(allDrained),
+    state: 'CRITICAL',
+    rules: ['no-real-server', 'config-unreadable'],
   },
   'a rules file has no-break spaces': {
     ...withBootFile(webUp.replaceAll(' ', '\u00a0'), webUp),

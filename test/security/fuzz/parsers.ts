@@ -59,6 +59,7 @@ const moreArguments: Readonly<Record<string, readonly unknown[]>> = {
   parsePingOutput: [3],
   parseProcSockets: ['TCP'],
   parseRouteSettings: [['192.0.2.0/24']],
+  parseRulesFile: [{ findHost: () => '192.0.2.1', findPort: () => 80 }],
   parseRuleSettings: ['routing rule'],
   parseSysctlFile: ['/etc/sysctl.conf'],
   parseTcFilters: ['eth0', 'ingress'],

@@ -113,7 +113,9 @@ function judgeRulesMistake(
   const concern: Concern = {
     rule: isLost ? 'lost-at-boot' : isUnknown ? 'boot-unknown' : 'not-found-at-boot',
     state: isLost && getsClients() ? 'CRITICAL' : isUnknown ? 'UNKNOWN' : 'WARNING',
-    text: isLost ? 'a virtual server has no real server there' : `${subject} may be incomplete`,
+    text: isLost
+      ? 'its IPVS table lacks all real servers of a virtual server'
+      : `${subject} may be incomplete`,
     because,
     actions,
     about: { host },
