@@ -20,8 +20,7 @@ export const check: Check = {
       declined: {
         '--port': 'ping has no ports, use check_vip_service',
         '-J': 'jitter is not judged: see rtmin and rtmax in the performance data',
-        '-R': 'use -w RTA,PL% and -c RTA,PL%',
-        '-P': 'use -w RTA,PL% and -c RTA,PL%',
+        '-R -P': 'use -w RTA,PL% and -c RTA,PL%',
       },
       examples: [
         { argv: ['192.0.2.10'], about: 'One VIP, with the thresholds of check_icmp.' },

@@ -29,7 +29,7 @@ export interface Mode<T extends Table, Facts> {
   readonly positional?: string
   /** The plugins that it replaces. --extra-opts reads their section if the file has none for the check. */
   readonly replaces?: readonly string[]
-  /** Options of other plugins that this one does not have, with the alternative. */
+  /** Options of other plugins that this one does not have, with the alternative. A key may list several: `-q --quit`. */
   readonly declined?: Readonly<Record<string, string>>
   readonly examples: readonly Example[]
   /** The problem if options contradict each other, as a sentence. */

@@ -239,7 +239,8 @@ function elsewhere(check: Check, mode: AnyMode, argv: readonly string[]): string
         ? word.slice(0, 2)
         : undefined
     if (written === undefined || hasOption({ ...commonOptions, ...mode.options }, written)) continue
-    const declined = mode.declined?.[written]
+    const [, declined] =
+      Object.entries(mode.declined ?? {}).find(([names]) => names.split(' ').includes(written)) ?? []
     if (declined !== undefined) return `${written} is not supported: ${declined}`
     const others = check.modes.filter(each => each.flag !== undefined && hasOption(each.options, written))
     if (others.length > 0 && !hasOption(modeFlags(check), written)) {

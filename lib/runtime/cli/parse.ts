@@ -47,9 +47,15 @@ export function parseOptions<T extends Table>(
   argv: readonly string[],
   positional?: string,
 ): Parsed<T> {
-  try {
+  return catchMistake(() => {
     const given: GivenOption[] = resolveEmptyWords(table, scan(table, argv, positional), positional)
-    return { ok: true, values: assign(table, dropFillers(table, given)) }
+    return { values: assign(table, dropFillers(table, given)) }
+  })
+}
+
+function catchMistake<T>(read: () => T): ({ readonly ok: true } & T) | Invalid {
+  try {
+    return { ok: true, ...read() }
   } catch (mistake) {
     if (mistake instanceof Mistake) return { ok: false, problem: mistake.message }
     throw mistake
@@ -67,12 +73,7 @@ export function textsOf(
   argv: readonly string[],
   positional?: string,
 ): { readonly ok: true; readonly given: readonly GivenOption[] } | Invalid {
-  try {
-    return { ok: true, given: scan(table, argv, positional).filter(each => each !== emptyWord) }
-  } catch (mistake) {
-    if (mistake instanceof Mistake) return { ok: false, problem: mistake.message }
-    throw mistake
-  }
+  return catchMistake(() => ({ given: scan(table, argv, positional).filter(each => each !== emptyWord) }))
 }
 
 /** Whether a command line contains this flag, even if it has mistakes. */

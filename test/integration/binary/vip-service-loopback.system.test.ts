@@ -169,7 +169,8 @@ describe('on this host', () => {
       ['echo', ['-E', '-s', 'PING\\r\\n', '-e', 'PING'], 'OK 0'],
       ['silent', ['-e', '220', '-t', '0.5'], 'CRITICAL 2 no-answer', /0\.5 s/],
       ['closesAtOnce', ['-e', '220'], 'CRITICAL 2 broken-off'],
-      ['endless', ['-e', '220'], 'WARNING 1 mismatch'],
+      ['endless', ['-e', '220'], 'UNKNOWN 3 cannot-ask'],
+      ['endless', ['-e', '220', '-m', '1000'], 'WARNING 1 mismatch'],
     ])('%s with %j: %s', async (name, argv, verdict, names = /./) => {
       await using server = await startTcp(behaviours[name])
       const output = await check(['--tcp', ...on(server), ...argv])

@@ -59,14 +59,11 @@ export const dnsOptions = {
 
 export type DnsGiven = Given<typeof dnsOptions>
 
-const useHostname: string = 'use -H for the name server, and -l for the name to ask for'
-
 /** Options of check_dig and check_dns that this check does not have, and what to use instead. */
 export const dnsDeclined = {
   '-A': 'use --transport tcp for +tcp of check_dig, or --expect-authority for -A of check_dns',
   '--dig-arguments': 'the check does not run dig; use --transport tcp for +tcp',
-  '-s': useHostname,
-  '--server': useHostname,
+  '-s --server': 'use -H for the name server, and -l for the name to ask for',
   '-q': 'use -T for the type of the record',
 } as const
 

@@ -48,20 +48,12 @@ export const udpOptions = {
 
 export type UdpGiven = Given<typeof udpOptions>
 
-const noTls: string = 'the check does not speak DTLS'
-
 /** Options of check_udp that this check does not have, and what to use instead. */
 export const udpDeclined = {
-  '-q': 'UDP has no connection to close, so remove it',
-  '--quit': 'UDP has no connection to close, so remove it',
-  '-m': 'the check reads one whole datagram, and --size limits its length',
-  '--maxbytes': 'the check reads one whole datagram, and --size limits its length',
-  '-d': 'the check waits for the answer until -t, so remove it',
-  '--delay': 'the check waits for the answer until -t, so remove it',
-  '-S': noTls,
-  '--ssl': noTls,
-  '-D': noTls,
-  '--certificate': noTls,
+  '-q --quit': 'UDP has no connection to close, so remove it',
+  '-m --maxbytes': 'the check reads one whole datagram, and --size limits its length',
+  '-d --delay': 'the check waits for the answer until -t, so remove it',
+  '-S --ssl -D --certificate': 'the check does not speak DTLS',
 } as const
 
 /** The user describes the answer. */
