@@ -16,6 +16,8 @@ export interface Action {
   readonly isElsewhere?: true
   /** It compares the files of the directors, which `lvs-checks status` may have done already. */
   readonly isComparison?: true
+  /** It is `rollOut`: the order in which the directors get an earlier fix. */
+  readonly isRollout?: true
   /** It makes an earlier fix survive a reboot. It is not urgent. */
   readonly isLasting?: true
   /** addLastingSteps() lists these after all other actions. */
@@ -121,6 +123,14 @@ export function orElse(action: Action): Action {
 
 export function elsewhere(action: Action): Action {
   return { ...action, isElsewhere: true }
+}
+
+/** Follows each fix that changes a value on which the directors must agree, such as auth_pass. */
+export const rollOut: Action = {
+  kind: 'fix',
+  text: 'The directors must agree on this, or both become MASTER. Stop keepalived on the standby, change both files, reload the active director, then start the standby',
+  isElsewhere: true,
+  isRollout: true,
 }
 
 /** A fix that does not last without `step`. lib/checks/lasting.ts has the usual steps. */

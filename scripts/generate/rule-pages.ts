@@ -20,6 +20,9 @@ interface Entry {
   readonly section: Section
 }
 
+const rollOutOrder =
+  'stop keepalived on the standby, reload it on the active director, and start it on the standby.'
+
 /** Most remedies for keepalived.conf have these steps. A page asks for one with `<!-- shared: NAME -->`. */
 const sharedSteps: ReadonlyMap<string, Step> = new Map([
   ['show-line', { run: 'check_keepalived_config -v', text: 'It shows the line, and a hint.' }],
@@ -32,6 +35,19 @@ const sharedSteps: ReadonlyMap<string, Step> = new Map([
     { run: 'check_keepalived_config -v', text: 'The problem must be gone, on the other director too.' },
   ],
   ['reload', { run: 'systemctl reload keepalived', text: 'Reload the director that is BACKUP first.' }],
+  [
+    'roll-out',
+    {
+      text: `The directors must agree on this, or both become MASTER. Change both files. Then ${rollOutOrder}`,
+    },
+  ],
+  [
+    'reload-or-roll-out',
+    {
+      run: 'systemctl reload keepalived',
+      text: `Reload the director that is BACKUP first, unless the fix changes the VRID, version, advert_int, authentication, VIPs or peers. The directors must agree on those, or both become MASTER. For such a fix, ${rollOutOrder}`,
+    },
+  ],
 ])
 
 const notice: string = `<!-- Edit the remedy here, from "${labels.means}" on. \`npm run generate\` writes the rest, and the steps marked "shared". -->`

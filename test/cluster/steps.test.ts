@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { keepVips } from '../../lib/checks/lasting.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
-import { addLastingSteps, fix, runCommand } from '../../lib/core/action.ts'
+import { addLastingSteps, fix, rollOut, runCommand } from '../../lib/core/action.ts'
 import { diagnose, explainAll } from './diagnose.ts'
 import { healthy, recorded, reportOf, withReports } from './support.ts'
 
@@ -28,6 +28,27 @@ test('a corrected file must be loaded', () => {
   expect(listSteps(recorded('pair-vrid'))?.at(-1)).toMatch(
     /^then: .* d1 and d2: systemctl reload keepalived$/,
   )
+})
+
+test('the order for a value on which the directors must agree replaces the reload of both', () => {
+  const reports = ['d1', 'd2'].map(host =>
+    reportOf({ host, check: 'check_keepalived_config' }, 'unknown-keyword', 'a typo', {
+      state: 'WARNING',
+      actions: [fix('Did you mean advert_int?'), rollOut],
+    }),
+  )
+  expect(listSteps(withReports(healthy, ...reports))).toEqual([
+    `fix it on d1 and d2: Did you mean advert_int? ${rollOut.text}`,
+  ])
+})
+
+test('directors that disagree already need no order', () => {
+  const typo = reportOf({ host: 'd2', check: 'check_keepalived_config' }, 'missing-brace', 'a lost brace', {
+    actions: [fix('Add }'), rollOut],
+  })
+  const steps = explainAll(withReports(recorded('split-brain'), typo)).flatMap(each => each.steps)
+  expect(steps.map(({ text }) => text)).toContain('Add }')
+  expect(steps.filter(({ isRollout }) => isRollout)).toEqual([])
 })
 
 test('the rule that keepalived writes for strict mode is not a fault of its own', () => {

@@ -62,6 +62,7 @@ const action: Required<Omit<Action, symbol>> = {
   isElsewhere: true,
   isComparison: true,
   isLasting: true,
+  isRollout: true,
 }
 const sample: Required<Omit<Finding, 'observed'>> = {
   kind: 'statement',

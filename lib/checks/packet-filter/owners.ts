@@ -29,7 +29,10 @@ export function adviseOwner(position: FilterPosition, packet: Packet): Action[] 
     case 'keepalived':
       // A reload may keep the rule.
       return [
-        runAfter('Remove vrrp_strict, strict_mode or no_accept from keepalived.conf, then', daemon.restart),
+        runAfter(
+          'Remove vrrp_strict, strict_mode or no_accept from keepalived.conf, and each authentication block that strict mode disables, then',
+          daemon.restart,
+        ),
       ]
     case 'fail2ban':
       return [adviseUnban(position, packet)]

@@ -1,6 +1,6 @@
 /** Do clients reach each VIP afterwards? */
 
-import { daemon, elsewhere, fix, joinCommands, repeatFor } from '../../core/action.ts'
+import { daemon, elsewhere, fix, joinCommands, repeatFor, rollOut } from '../../core/action.ts'
 import { familyOf } from '../../core/address.ts'
 import { groupAlike } from '../../core/group-alike.ts'
 import { quoteWord } from '../../core/shell-word.ts'
@@ -214,6 +214,9 @@ function explainTimers({ failed }: Move): Explanation & Pick<Fate, 'isByDesign'>
     tracker === undefined
       ? ['that the MASTER is gone', 'advert_int']
       : [`the failure of ${tracker}`, 'its interval or fall']
-  const actions = [elsewhere(fix(`If that is too slow, lower ${setting}`))]
+  const actions = [
+    elsewhere(fix(`If that is too slow, lower ${setting}`)),
+    ...(tracker === undefined ? [rollOut] : []),
+  ]
   return { because: `keepalived needs so long to notice ${event}`, actions, isByDesign: true }
 }

@@ -49,6 +49,7 @@ export const actions = z
       isElsewhere: flag,
       isComparison: flag,
       isLasting: flag,
+      isRollout: flag,
       /** See redirections.ts. */
       terminalCommand: longText.optional(),
     } satisfies KeysOf<SentAction>),

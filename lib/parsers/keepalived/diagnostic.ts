@@ -13,6 +13,8 @@ export interface Diagnostic<Rule extends string = ParserRule, Text extends Phras
   readonly mark?: Mark
   /** What to write or run. */
   readonly hint?: readonly Action[]
+  /** The fix keeps the value that keepalived uses, although other fixes of this rule do not. */
+  readonly keepsValue?: true
   /** Other places that belong to the problem, each with its part in it. */
   readonly related?: readonly { readonly mark: Mark; readonly text: string }[]
   /** Where its effect begins: diagnostics of later lines may be mere consequences. */

@@ -5,6 +5,7 @@ import { quoteWord } from '../../core/shell-word.ts'
 import type { Diagnostic } from './diagnostic.ts'
 import type { Model, Target, VrrpInstance } from './model.ts'
 import { nameOf } from './report.ts'
+import { removeStrict } from './vrrp/lint.ts'
 
 /** Finds problems that no single block shows, only the whole configuration. */
 export function lintModel(model: Model): Diagnostic[] {
@@ -45,7 +46,8 @@ function strayAddress(uses: NonEmpty<Use>): Diagnostic {
     rule: 'vip-in-no-instance',
     text: `no vrrp_instance has the address of virtual server ${name}${more} as a VIP: after a failover nobody answers for it`,
     mark: first.mark,
-    hint: [fix(`Write ${address} in virtual_ipaddress or virtual_ipaddress_excluded of a vrrp_instance`)],
+    // Adverts do not contain this list, so the directors can get it one after the other.
+    hint: [fix(`Write ${address} in virtual_ipaddress_excluded of a vrrp_instance, on each director`)],
     affected: uses.map(({ target }) => target.mark),
     about: { vips: [address] },
     related: others.slice(0, 5).map(({ target }) => ({ mark: target.mark, text: 'the same address' })),
@@ -53,9 +55,7 @@ function strayAddress(uses: NonEmpty<Use>): Diagnostic {
 }
 
 export function adviseOnDrops({ value }: NonNullable<VrrpInstance['drops']>): string {
-  return value === 'no_accept'
-    ? 'Remove no_accept'
-    : 'Remove vrrp_strict or strict_mode, or write accept with VRRP version 3'
+  return value === 'no_accept' ? 'Remove no_accept' : removeStrict
 }
 
 /**

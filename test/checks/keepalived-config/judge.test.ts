@@ -90,6 +90,7 @@ describe('the output', () => {
         /^ {2}\\_ \[WARNING\] .*'advert_intt'.* See \/etc\/keepalived\/keepalived\.conf:10:6$/,
       ),
       expect.stringMatching(/^ {4}hint: .*advert_int/),
+      expect.stringMatching(/^ {4}hint: The directors must agree on this/),
       '    more: lvs-checks explain unknown-keyword',
       '      advert_intt 1',
       '      ^^^^^^^^^^^',

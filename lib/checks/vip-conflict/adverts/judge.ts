@@ -1,4 +1,4 @@
-import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
+import { type Action, elsewhere, fix, look, rollOut } from '../../../core/action.ts'
 import { type About, type Finding, joinAbout, state } from '../../../core/finding.ts'
 import { hostAt, type Phrase, say, spell } from '../../../core/phrase.ts'
 import { clean, quote } from '../../../core/text.ts'
@@ -204,6 +204,7 @@ function explainConflict(own: InstanceFacts, other: InstanceFacts, file: string)
 function adviseVrid(device: string): Action[] {
   return [
     elsewhere(fix('Change virtual_router_id on both directors of one cluster')),
+    rollOut,
     look('VRIDs in use', showAdverts(device)),
   ]
 }

@@ -2,6 +2,7 @@ import { spellLog } from '../../../balancers/balancers.ts'
 import { fitToDirectors } from '../../../checks/fit-hints.ts'
 import { showSnat } from '../../../checks/kernel/commands.ts'
 import { type Action, daemon, fix, type Hint, look, mergeHints } from '../../../core/action.ts'
+import type { About } from '../../../core/finding.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
@@ -20,7 +21,7 @@ import { adviseCutOff } from './cut-off.ts'
 import { adviseOnStaleArp } from './stale-arp.ts'
 
 /** An action, for a reader who does not know where the check ran. */
-export interface NextStep extends Pick<Action, 'kind' | 'command'> {
+export interface NextStep extends Pick<Action, 'kind' | 'command' | 'isRollout'> {
   /** `fix it on lvs1`, `look next` */
   readonly label: string
   /** A command, or a sentence that may end with one. */
@@ -64,7 +65,7 @@ export function listSteps(fault: Fault, cluster: Cluster, cutOff: CutOff | undef
   return [
     ...steps,
     ...adviseOnStaleArp(fault, cluster).map(([host, action]) => makeStep(`then on ${host}`, action, true)),
-    ...adviseLoading(fault, cluster),
+    ...(steps.some(({ isRollout }) => isRollout) ? [] : adviseLoading(fault, cluster)),
     ...(open.length === 0 || isOneHost
       ? []
       : listPlacesToLook(open, cluster, 'if that does not help,').slice(0, 1)),
@@ -75,6 +76,25 @@ export function listSteps(fault: Fault, cluster: Cluster, cutOff: CutOff | undef
 export function listStepsForSymptoms({ consequences }: Fault, cluster: Cluster): NextStep[] {
   const seen: Problem[] = consequences.filter(({ place }) => place === 'service')
   return seen.length === 0 ? [] : listPlacesToLook(seen, cluster)
+}
+
+/**
+ * Joins the order of `rollOut` with the fix before it, because a mail or the page may show only one step.
+ * Omits the order if the directors disagree already, or if only one of them runs keepalived.
+ */
+function fitRollout(hint: Hint, { vips }: About, { faults, directors, isOneHost }: Cluster): Hint {
+  const [first, second, ...others] = hint
+  if (first === undefined || !second?.isRollout) return hint
+  const isSplit: boolean = faults
+    .flatMap(({ cause, consequences }) => [cause, ...consequences])
+    .some(
+      ({ rule, about }) => rule === 'split-brain' && (vips?.some(vip => about.vips?.includes(vip)) ?? true),
+    )
+  const isAlone: boolean = !isOneHost && directors.filter(({ keepalived }) => keepalived.or(true)).length < 2
+  if (isSplit || isAlone) return [first, ...others]
+  if (first.command !== undefined) return hint
+  const text: string = `${first.text.replace(/(?<!\?)$/, '.')} ${second.text}`
+  return [{ ...first, text, isRollout: true }, ...others]
 }
 
 /** keepalived reads its file and tests its scripts only at a start or a reload. */
@@ -123,7 +143,7 @@ function listOwnSteps({ cause, alike, consequences, absorbed = [] }: Fault, clus
     const all: Hint =
       ofUnit?.actions ?? mergeHints(own.map(each => adviseOnAbsentVip(each, cluster) ?? each.actions))
     const useful: Hint = all.filter(({ isComparison }) => !(isComparison && areCompared))
-    return { host, actions: useful.length > 0 ? useful : all }
+    return { host, actions: fitRollout(useful.length > 0 ? useful : all, cause.about, cluster) }
   })
   const groups = groupAlike(hints, ({ actions }) => actions.map(({ command }) => command).join())
   const isRepair = ({ kind, command, isElsewhere }: Action) => kind === 'fix' && command && !isElsewhere
@@ -145,13 +165,21 @@ export function labelLaterStep({ isLasting, isAlternative }: Action): string {
 
 /** @param namesHost otherwise the label adds nothing to a whole sentence */
 export function makeStep(label: string, action: Action, namesHost: boolean): NextStep {
-  const { kind, command, isSelfEvident, isAlternative } = action
+  const { kind, command, isSelfEvident, isAlternative, isRollout } = action
   const words = isAlternative ? lowerFirst(action.text) : action.text
   const lead = command === undefined ? words : isSelfEvident ? '' : `${words}: `
   const start = `${label.charAt(0).toUpperCase()}${label.slice(1)}`
   const labelled = { kind, text: isSelfEvident ? start : `${start}: ${words}`, command }
   const isLabelled = namesHost || (isSelfEvident && !isAlternative)
-  return { label, lead, text: lead + (command ?? ''), kind, command, action: isLabelled ? labelled : action }
+  return {
+    label,
+    lead,
+    text: lead + (command ?? ''),
+    kind,
+    command,
+    isRollout,
+    action: isLabelled ? labelled : action,
+  }
 }
 
 /** `fix it on lvs1: systemctl start keepalived`, and the steps after it. */
@@ -167,6 +195,7 @@ export function listStepLines(
       kind: at === 0 ? 'step' : isNeeded ? later : 'option',
       text: write(step),
       command: step.command,
+      ...(step.isRollout && { isForStep: true }),
     }
   })
   // An edit shares its line with the reload, so that no budget keeps one without the other.

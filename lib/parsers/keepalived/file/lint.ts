@@ -233,7 +233,14 @@ function describeCutWord(text: string, comment: number, word: string | undefined
     text: `${character} starts a comment in the middle of ${subject}: keepalived uses ${kept}`,
     start: comment,
     length: 1,
-    hint: [fix('Put the word in double quotes, or a blank before the comment')],
+    hint: [
+      fix(
+        word === undefined
+          ? `Remove the ${character} and the rest of the line. Do not add quotes: the directors must agree on the password, or both become MASTER`
+          : 'Put the word in double quotes, or a blank before the comment',
+      ),
+    ],
+    ...(word === undefined && { keepsValue: true as const }),
   }
 }
 

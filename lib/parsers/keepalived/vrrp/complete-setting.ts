@@ -164,7 +164,7 @@ export function checkStrict({ draft, priority, version }: Completing): void {
   const { owner, report, vips, accept, vmacAddress, transmitBase } = draft
   const undo = (mark: Mark, what: string) => {
     const text = `strict mode does not allow ${what}: keepalived ignores it (${owner})`
-    report('strict-conflict', mark, text, 'Remove it, or strict mode')
+    report('strict-conflict', mark, text, 'Remove it')
   }
   for (const [keyword, { value, mark }] of draft.strictly)
     if (strictValues[keyword] !== value) undo(mark, keyword)

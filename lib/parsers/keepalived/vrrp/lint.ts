@@ -5,6 +5,10 @@ import { noteSince } from '../version.ts'
 import type { AddressLine, InstanceDraft, World } from './draft.ts'
 import type { LinkedGroup } from './group.ts'
 
+/** Without strict mode, an authentication block takes effect, and the other director rejects the adverts. */
+export const removeStrict =
+  'Remove vrrp_strict or strict_mode. Also remove each authentication block that it disables, or both directors become MASTER'
+
 /** Reports problems of one instance that keepalived does not report. */
 export function lintInstance(draft: InstanceDraft, isStrict: boolean): void {
   const { owner, report, state, peers, faultWithoutPeers } = draft
@@ -27,14 +31,14 @@ export function lintInstance(draft: InstanceDraft, isStrict: boolean): void {
   const isGlobalFirst = first?.family === 6 && peer === undefined && !isLinkLocal(first.address)
   if (isGlobalFirst && !isStrict && !report.changes.has('acceptsGlobalFirstVip')) {
     const text = `the first VIP of ${owner} is not link-local: keepalived ${noteSince('acceptsGlobalFirstVip')} logs an error, but uses it`
-    report('first-vip-global', first.mark, text, 'Put an address from fe80::/10 before it on both directors')
+    report('first-vip-global', first.mark, text, 'Put an address from fe80::/10 before it')
   }
   if (isStrict && peer !== undefined) {
     const stops = report.changes.has('refusesStrictUnicast') || !report.changes.has('allowsStrictUnicast')
     const text = stops
       ? `${owner} has strict mode and unicast peers: the VRRP process ends, keepalived binds no VIP of any instance`
       : `strict mode does not work with unicast peers: keepalived 2.4.0 and later do not start VRRP (${owner})`
-    report(stops ? 'vrrp-stops' : 'strict-unicast', peer.mark, text, 'Remove vrrp_strict')
+    report(stops ? 'vrrp-stops' : 'strict-unicast', peer.mark, text, removeStrict)
   }
 }
 
@@ -56,7 +60,8 @@ export function lintSignature(
   const isUrgent = signing.some(({ vips: [vip] }) => vip?.family === 6)
   if (first === undefined || isUrgent || report.changes.has('completesHmac')) return
   const text = `keepalived ${version} does not understand the signatures of 2.4.2 and later (${nameOf(first.name)})`
-  const hint = 'Upgrade all directors within seconds: as long as their versions differ, both are MASTER'
+  const hint =
+    'The directors must agree on this, or both become MASTER. Stop keepalived on the standby, upgrade and restart the active director, then upgrade and start the standby'
   report('hmac-upgrade', first.hmac?.mark, text, hint)
 }
 

@@ -83,7 +83,7 @@ async function judgePage(
   if (isReset && tls === undefined) {
     const advice = `On ${host}, check that the program on port ${port} reads the whole request before it closes. Otherwise the kernel sends a reset`
     return {
-      ...fail('answers, but the server resets the connection', 'closed'),
+      ...fail('answers, but ends with a TCP reset', 'closed'),
       hint: [elsewhere(fix(advice))],
     }
   }

@@ -7,6 +7,7 @@ import { type Config, filesOf, linesOf } from '../../../../parsers/keepalived/re
 import { type ConfigRuleId, stateOf } from '../../rules.ts'
 import type { ConfigDiagnostic, ConfigReading, Remark } from '../facts.ts'
 import { addAbout } from './about.ts'
+import { addRollout } from './rollout.ts'
 import type { CheckedConfig } from './unknown-files.ts'
 import { isVersionUnknown } from './version.ts'
 
@@ -43,8 +44,9 @@ export function toRemarks(
   const omitted: Partial<Record<ConfigRuleId, number>> = {}
   for (const { rule } of ordered.slice(remarkLimit)) omitted[rule] = (omitted[rule] ?? 0) + 1
   const lines = linesOf(configs, diagnostics)
+  const shown = addRollout(ordered.slice(0, remarkLimit), configs, lines)
   return {
-    remarks: addAbout(ordered.slice(0, remarkLimit), configs).map(each => toRemark(each, lines)),
+    remarks: addAbout(shown, configs).map(each => toRemark(each, lines)),
     omitted,
   }
 }

@@ -17,7 +17,7 @@ export function judgeMisplaced({ network }: DirectorView): Finding[] {
   return (network?.misplaced ?? []).map(({ address, interface: device, network: home }) => {
     const text = say`VIP ${address} is on ${device}, but its network is on ${home}${placeholder('forecast', ': clients do not find it')}`
     const values = { interface: device, expected: home }
-    const move = `Write it into virtual_ipaddress with dev ${quoteWord(home)}, then`
+    const move = `Write dev ${quoteWord(home)} after it in keepalived.conf, then`
     const actions = [runAfter(move, daemon.reload)]
     return report('vip-misplaced', text, { about: { vips: [address] }, values, actions })
   })

@@ -1,4 +1,4 @@
-import { elsewhere, fix, look } from '../../../../core/action.ts'
+import { elsewhere, fix, look, rollOut } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { hostAt, type Phrase, say } from '../../../../core/phrase.ts'
@@ -41,6 +41,7 @@ export function judgeOtherMasters(view: DirectorView): Finding[] {
       elsewhere(
         fix(`If ${sender ?? 'it'} is not the other director, use a free virtual_router_id on both directors`),
       ),
+      rollOut,
       look('Show those in use', `timeout 10 tcpdump -nni ${quoteWord(device)} vrrp`),
     ]
     return [report('vrid-taken', text, { about, values: { sender, routerId }, actions })]
