@@ -7,8 +7,9 @@ import type { ServiceDraft } from './drafts.ts'
 import type { Rule } from './rule.ts'
 import { schedulers } from './schedulers.ts'
 
-/** Multicast, broadcast, and the unspecified addresses. */
-const notUnicast: RegExp = /^(?:2(?:2[4-9]|3\d)\.|ff..:|(?:255\.255\.255\.255|0\.0\.0\.0|::)$)/
+/** The kernel refuses multicast, broadcast, link-local, IPv4-mapped and unspecified addresses. */
+const refusedAddress: RegExp =
+  /^(?:2(?:2[4-9]|3\d)\.|ff..:|fe80:|::ffff:|(?:255\.255\.255\.255|0\.0\.0\.0|::)$)/
 
 /**
  * Returns why the kernel refuses the rule, if something is missing from the table then. So it returns nothing for a
@@ -45,6 +46,6 @@ export function applyRule(
   if (command !== (draft.servers.has(name) ? '-e' : '-a'))
     return command === '-e' ? `no line before this one adds ${name} with -a` : undefined
   draft.servers.set(name, { ...server, port })
-  if (notUnicast.test(server.address)) return `${server.address} is not the address of a host`
+  if (refusedAddress.test(server.address)) return `${server.address} cannot be a real server`
   return (server.lower ?? 0) > (server.upper ?? 0) ? '-y is greater than -x' : undefined
 }

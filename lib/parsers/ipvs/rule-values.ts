@@ -19,7 +19,7 @@ export interface RuleContext {
 /** A number that is not negative, as strtol(3) reads it. */
 const decimal: RegExp = /^(?:\+?\d+|-0+)$/
 
-/** A whole number of 32 bits. ipvsadm only accepts one from `min` to `max`, but keepalived gives larger ones to the kernel. */
+/** A whole number of 32 bits. ipvsadm only accepts one from `min` to `max`, but other programs may give the kernel others. */
 export function readNumber(
   word: string,
   name: string,

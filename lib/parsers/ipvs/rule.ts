@@ -61,7 +61,7 @@ const conflicts: readonly (readonly string[])[] = [
 const maxTimeout: number = 31 * 86_400
 const ranges: Readonly<Record<string, readonly [min: number, max: number]>> = {
   '-p': [1, maxTimeout],
-  '-w': [0, 65_535],
+  '-w': [0, 2 ** 31 - 1],
   '-x': [0, 2 ** 31 - 1],
   '-y': [0, 2 ** 31 - 1],
   '--tun-port': [1, 65_535],

@@ -4,7 +4,7 @@ import { parseArgs } from 'node:util'
 import { buildGuest } from '../../lab/machine/build.ts'
 import { stayOffline } from '../../support/offline.ts'
 import { findDifferences } from './compare.ts'
-import { makeFiles } from './generate.ts'
+import { makeBoundaryFiles, makeFiles } from './generate.ts'
 import { type Loaded, loadFiles } from './load.ts'
 import { writeRecording } from './recording.ts'
 
@@ -12,7 +12,7 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     seed: { type: 'string', default: process.env.TEST_SEED ?? String(randomInt(1_000_000)) },
-    /** Keep the answers of ipvsadm for `npm test`. */
+    /** Keep the answers of ipvsadm for `npm test`, also for the limits of all values. */
     record: { type: 'boolean' },
   },
 })
@@ -22,7 +22,10 @@ if (!Number.isInteger(count) || !Number.isInteger(seed))
 
 await buildGuest(console.log)
 stayOffline()
-const loaded: Loaded[] = await loadFiles(makeFiles(seed, count))
+const loaded: Loaded[] = await loadFiles([
+  ...makeFiles(seed, count),
+  ...(values.record ? makeBoundaryFiles() : []),
+])
 if (values.record) writeRecording(loaded)
 let different = 0
 for (const each of loaded) {
@@ -35,6 +38,6 @@ for (const each of loaded) {
 const stopped: number = loaded.filter(({ stop }) => stop !== undefined).length
 const refused: number = loaded.filter(each => each.stop === undefined && each.refused.length > 0).length
 console.log(
-  `seed ${seed}: ${different} of ${count} files differ. ipvsadm stopped in ${stopped}, and refused a line of ${refused} others.`,
+  `seed ${seed}: ${different} of ${loaded.length} files differ. ipvsadm stopped in ${stopped}, and refused a line of ${refused} others.`,
 )
 process.exitCode = different === 0 ? 0 : 1

@@ -147,6 +147,34 @@ const textMistakes: readonly ((line: string) => string)[] = [
   line => `${line}\r${line}`,
 ]
 
+/** Each number at the limits of its range, and each wrong address in each place. Random files rarely hit these. */
+export function makeBoundaryFiles(): string[] {
+  const server = '-a -f 1 -r 192.0.2.21'
+  const daemon = '--start-daemon master --mcast-interface absent0'
+  const limits: readonly (readonly [start: string, max: number])[] = [
+    ['-A -f', 2 ** 32 - 1],
+    ['-A -f 2 -p', 2_678_400],
+    ['-A -f 2 -6 -p -M', 128],
+    ['--set 0 0', 2_678_400],
+    [`${server} -w`, 2 ** 31 - 1],
+    [`${server} -x`, 2 ** 31 - 1],
+    [`${server} -x 2147483647 -y`, 2 ** 31 - 1],
+    [`${server} -i --tun-type gue --tun-port`, 65_535],
+    [`${daemon} --syncid`, 255],
+    [`${daemon} --mcast-port`, 65_535],
+    [`${daemon} --mcast-ttl`, 255],
+    [`${daemon} --sync-maxlen`, 65_507],
+  ]
+  const addresses: string[] = wrongValues.filter(value => /[.:]/.test(value))
+  const lines: string[] = [
+    ...limits.flatMap(([start, max]) => [0, 1, max, max + 1].map(number => `${start} ${number}`)),
+    ...['-A -p -t', '-a -f 1 -i -r', '-A -f 2 -p -M'].flatMap(start =>
+      addresses.map(each => `${start} ${each}`),
+    ),
+  ]
+  return lines.map(line => `-A -f 1\n${line}\n-A -f 3\n`)
+}
+
 export function makeFiles(seed: number, count: number): string[] {
   const random: Random = makeRandom(seed)
   return Array.from({ length: count }, () => makeFile(random))

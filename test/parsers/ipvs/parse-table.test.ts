@@ -138,11 +138,11 @@ describe('oddities of the sources', () => {
   })
 
   test('ipvsadm saves what it cannot load', () => {
-    const text = '-A -t 192.0.2.1:0 -s mh -o -b \n-a -t 192.0.2.1:0 -r 192.0.2.11:81 -g -w 70000\n'
+    const text = '-A -t 192.0.2.1:0 -s mh -o -b \n-a -t 192.0.2.1:0 -r 192.0.2.11:81 -g -w 2\n'
     expect(parseTable(text).table?.services.get('TCP 192.0.2.1:0')).toMatchObject({
       flags: [],
       onePacket: true,
-      servers: [{ port: 81, weight: 70_000 }],
+      servers: [{ port: 81, weight: 2 }],
     })
   })
 
