@@ -70,6 +70,11 @@ export function adviseAscii({ ascii }: Pick<Lookalike, 'ascii'>): string {
   return ascii === '' ? 'remove it' : `replace it with ${show(ascii)}`
 }
 
+/** `Replace this character with ':'`, as a hint for a message that has named it. */
+export function writeFix({ ascii }: Pick<Lookalike, 'ascii'>): string {
+  return ascii === '' ? 'Remove this character' : `Replace this character with ${show(ascii)}`
+}
+
 /**
  * Names the first lookalike of a text, to follow a subject such as "line 3" or "it":
  * `contains a full-width ':' (U+FF1A): replace it with ':'`. Undefined if the text has none.

@@ -31,7 +31,7 @@ export function admitOfKeepalived(message: string): string {
 
 /** A word in quotes comes from the file, so it must be a keyword, or a typo of one. */
 function isOwnWord(word: string): boolean {
-  const [, quoted] = /^'(.*)'$/.exec(word) ?? []
+  const [, quoted] = /^'(.*?)[:=]?'$/.exec(word) ?? []
   if (quoted !== undefined) return looksLikeKeyword(quoted)
   return isPlainWord(word) || (word.includes('_') && looksLikeKeyword(word, 0))
 }

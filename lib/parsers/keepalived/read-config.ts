@@ -2,10 +2,11 @@ import type { Mark } from '../../core/mark.ts'
 import type { Diagnostic } from './diagnostic.ts'
 import { createLines, type Lines } from './file/lines.ts'
 import { lintFiles, unreadableFiles } from './file/lint.ts'
+import { blamePasted } from './file/pasted.ts'
 import { emptyConfiguration, lintModel } from './lint-model.ts'
 import { keepFirst, mergeDiagnostics } from './merge.ts'
 import type { Model } from './model.ts'
-import { type KnownFiles, type ReadConfig, readConfigOf } from './read.ts'
+import { type KnownFiles, type ReadConfig, readConfig, readConfigOf } from './read.ts'
 import type { ParserRule } from './rules.ts'
 import type { ConfigFiles, SourceFile, Sources } from './sources.ts'
 
@@ -21,16 +22,18 @@ export interface Config {
 
 /** Reads the configuration and finds all problems that its files show. */
 export function readFiles(files: ConfigFiles | KnownFiles): Config {
-  const { sources, version } = files
+  const { sources, configId, version } = files
   const read = readConfigOf(files)
   const ofFiles = lintFiles(sources, version)
   const unreadable = unreadableFiles(ofFiles)
   const readable = unreadable.size === 0
   const isConsequence = findConsequences(ofFiles, unreadable)
+  const list = ({ diagnostics, model }: ReadConfig): Diagnostic[] =>
+    [...diagnostics, ...(readable ? lintModel(model) : [])].filter(each => !isConsequence(each))
   const diagnostics = mergeDiagnostics([
     ...ofFiles,
     ...files.diagnostics,
-    ...[...read.diagnostics, ...(readable ? lintModel(read.model) : [])].filter(each => !isConsequence(each)),
+    ...blamePasted(sources, list(read), corrected => list(readConfig(corrected, { configId, version }))),
     ...(readable && isEmpty(read, sources) ? [emptyConfiguration(sources.main[0]?.path ?? '')] : []),
   ])
   return { files, read, diagnostics, readable }

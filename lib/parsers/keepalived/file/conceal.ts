@@ -1,6 +1,7 @@
 import { joinPhrases, type Phrase, partsOf } from '../../../core/phrase.ts'
 import { clean, quote } from '../../../core/text.ts'
 import type { Diagnostic } from '../diagnostic.ts'
+import { looksLikeKeyword } from './known-words.ts'
 import type { Line, Lines } from './lines.ts'
 import { hidden } from './secrets.ts'
 
@@ -33,7 +34,10 @@ export function conceal<Found extends Diagnostic<string, Phrase>>(diagnostic: Fo
     for (const each of pieces) shownBefore.add(each)
     if (pieces.length === 0 && !lines.secrets.some(each => word.includes(each))) return word
     hiddenWords.add(word)
-    return hidden
+    // The keyword of `auth_pas=SECRET` stays visible.
+    const [start = '', name = ''] = /^([\w.-]+)[:=]/.exec(word) ?? []
+    const isPublic: boolean = pieces.length > 0 && !name.match(piece)?.some(isSecret) && looksLikeKeyword(name)
+    return isPublic ? start + hidden : hidden
   }
   const hideOdd = (sentence: string) =>
     known

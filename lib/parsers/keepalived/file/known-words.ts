@@ -2,18 +2,29 @@ import { nearest } from '../../../core/nearest.ts'
 import { indexKeywords } from '../keyword.ts'
 import { rootKeywords } from '../keywords/root.ts'
 
-let keywords: ReadonlyMap<string, unknown> | undefined
+/** The keywords, by their spelling in lower case. */
+let keywords: ReadonlyMap<string, string> | undefined
 
-/** Whether a word is a keyword, or a typo of one. Any other word at the beginning of a line may be a password. */
-export function looksLikeKeyword(written: string, typos?: number): boolean {
+/**
+ * The keyword that a word is, or is a typo of: `lb_kind` for `lb_knd`, `LB-KIND` and `lb.kind`. Any other word at the
+ * beginning of a line may be a password.
+ */
+export function guessKeyword(written: string, typos?: number): string | undefined {
+  keywords ??= new Map(indexKeywords(rootKeywords).keys().map(each => [each.toLowerCase(), each]))
   const word: string = withoutAccents(written)
-  keywords ??= indexKeywords(rootKeywords)
-  if (keywords.has(word)) return true
-  if (!/^(?:[a-z_]{3,40}|[A-Z_]{3,40})$/.test(word)) return false
+  const plain: string = word.toLowerCase().replace(/[-.]/g, '_')
+  const isUsual: boolean = /^(?:[a-z_]+|[A-Z_]+)$/.test(word)
+  if (!isUsual && !plain.includes('_')) return undefined
+  if (keywords.has(plain) || !/^[a-z_]{3,40}$/.test(plain)) return keywords.get(plain)
   const similar = [...keywords.keys()].filter(
-    each => each[0] === word[0] && Math.abs(each.length - word.length) <= 2,
+    each => each[0] === plain[0] && Math.abs(each.length - plain.length) <= 2,
   )
-  return nearest(word, similar, typos) !== undefined
+  // Passwords have capitals and hyphens too, so such a word must be closer.
+  return keywords.get(nearest(plain, similar, typos ?? (isUsual ? undefined : 2)) ?? '')
+}
+
+export function looksLikeKeyword(written: string, typos?: number): boolean {
+  return guessKeyword(written, typos) !== undefined
 }
 
 export function withoutAccents(text: string): string {

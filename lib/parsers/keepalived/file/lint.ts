@@ -10,7 +10,7 @@ import type { SourceFile, Sources } from '../sources.ts'
 import { bufferLimit, withoutReturns } from '../syntax/frames.ts'
 import { findComment } from '../syntax/lex.ts'
 import { type Changes, changesOf } from '../version.ts'
-import { type Foreign, findForeign } from './foreign-character.ts'
+import { findPasted, fixPasted } from './pasted.ts'
 import { findSecret, hidden, maskSecrets } from './secrets.ts'
 
 type Rule = keyof typeof fileRules
@@ -109,20 +109,19 @@ function lintLine(file: SourceFile, text: string, seen: Seen): void {
   const cut = findCutWord(text, comment) ?? describeEscapedComment(text, backslash)
   if (cut !== undefined) note(seen.found, 'comment-in-word', { ...cut, mark: mark(file, seen.lines, cut) })
   if (isPlain) return
-  for (const { rule, ...found } of findForeign(text.slice(0, comment)))
-    note(seen.found, rule, { ...describeForeign(file, found), mark: mark(file, seen.lines, found) })
+  for (const pasted of keepFirst(findPasted(text).found, ({ character, rule }) => character + rule)) {
+    const { rule, name, start, bytes } = pasted
+    if (rule === undefined) continue
+    note(seen.found, rule, {
+      text: `the line contains ${name}, which keepalived reads as a letter`,
+      mark: mark(file, seen.lines, { start, length: bytes.length }),
+      hint: [fixPasted(pasted, file)],
+    })
+  }
 }
 
 function mark(file: SourceFile, line: number, at: { readonly start: number; readonly length: number }): Mark {
   return { file: file.path, line, column: at.start + 1, length: at.length }
-}
-
-function describeForeign(file: SourceFile, { name, instead, bytes }: Omit<Foreign, 'rule'>) {
-  const by = instead === '' ? '' : ` with ${instead === ' ' ? 'a blank' : instead}`
-  return {
-    text: `the line contains ${name}, which keepalived reads as a letter`,
-    hint: [fix(`Replace it${by}`, `sed -i 's/${bytes}/${instead}/g' ${quoteWord(file.identity)}`)],
-  }
 }
 
 function describeLongLine(

@@ -1,6 +1,6 @@
 import { decodeBytes } from '../../../core/bytes.ts'
 import type { Mark } from '../../../core/mark.ts'
-import { looksLikeKeyword, withoutAccents } from './known-words.ts'
+import { guessKeyword, looksLikeKeyword, withoutAccents } from './known-words.ts'
 import { findSecret, type Stretch } from './secrets.ts'
 
 /** What the lines before say about a line: it is in a block with secrets, or it continues a secret. */
@@ -19,18 +19,21 @@ export function findSecretLines(lines: readonly string[]): (at: number) => Stret
     const line = lines[at] ?? ''
     if (contexts.get(at) === 'continued') return findSecret(line, 0)
     if (contexts.get(at) === undefined || plain.test(line.trim())) return findSecret(line)
-    const [start = '', word = ''] = /^[ \t{]*([^ \t\r={}]*)[ \t=]*/.exec(line) ?? []
-    if (/^auth_(?:type|pass)/.test(word) || /^\s*key\s+\d{1,3}\s/.test(line)) return findSecret(line)
+    const [start = '', word = ''] = /^[ \t{]*([^ \t\r:={}]*)[ \t:=]*/.exec(line) ?? []
+    if (/^auth[_-](?:type|pass)/.test(word) || /^\s*key\s+\d{1,3}\s/.test(line)) return findSecret(line)
     return findSecret(line, looksLikeKeyword(decodeBytes(word)) ? start.length : 0)
   }
 }
 
-/** Braces, small numbers and addresses. The last ones may follow a key of ldirectord. */
+/** Braces, fixed values, small numbers and addresses. The last ones may follow a key of ldirectord. */
 const plainValue =
-  /^(?:[{}]*|\d{1,3}|(?:[a-z]+=)?\d{1,3}(?:\.\d{1,3}){3}(?:[/:]\d{1,5})?|[\da-f]*:[\da-f]*:[\da-f:/]*)$/
+  /^(?:[{}]*|[:=]|DR|NAT|TUN|TCP|UDP|PASS|MASTER|BACKUP|w?(?:rr|lc)|\d{1,3}|(?:[a-z]+=)?\d{1,3}(?:\.\d{1,3}){3}(?:[/:]\d{1,5})?|[\da-f]*:[\da-f]*:[\da-f:/]*)$/
 /** Also in another language, or the id of a director. */
 const keywordForm =
   /^(?:[a-z]+(?:_[a-z\d]+)*|[A-Z]+(?:_[A-Z]+)+|[A-Za-z]{0,20}[\x80-\xff][A-Za-z\x80-\xff]{0,40}|@\w+)$/
+
+/** A keyword before its value, with `:`, `=` or a pasted character between them. */
+const gluedKeyword = /^([\w.-]+)[:=\x80-\xff]+/
 
 /** A line with an unknown keyword may come from anywhere. Only a word like a keyword and plain values are shown. */
 export function findForeignPart(line: string, { column, length }: Mark): Stretch | undefined {
@@ -40,13 +43,23 @@ export function findForeignPart(line: string, { column, length }: Mark): Stretch
   const keyword: string = line.slice(column - 1, end)
   // The mark does not show where the text of a definition ends.
   if (keyword.startsWith('$')) return undefined
-  const withoutOddSpaces: string = keyword.replace(/[\x80-\xff]+\d{0,3}/g, '').toLowerCase()
-  const hasForm: boolean = keywordForm.test(keyword) || keywordForm.test(withoutAccents(decodeBytes(keyword)))
-  if (!plainValue.test(keyword) && !hasForm && !looksLikeKeyword(withoutOddSpaces))
-    return findSecret(line, column - 1)
-  const words = line.slice(end, 2_048).matchAll(/[^ \t\r]+/g)
+  const isShown: boolean =
+    plainValue.test(keyword) ||
+    [keyword, withoutAccents(decodeBytes(keyword))].some(each => keywordForm.test(each)) ||
+    looksLikeKeyword(keyword.replace(/[\x80-\xff]+\d{0,3}/g, '').toLowerCase()) ||
+    isGluedSetting(keyword)
+  const [glued = '', name = ''] = gluedKeyword.exec(keyword) ?? []
+  if (!isShown && !looksLikeKeyword(name.toLowerCase())) return findSecret(line, column - 1)
+  const start: number = isShown ? end : column - 1 + glued.length
+  const words = line.slice(start, 2_048).matchAll(/[^ \t\r]+/g)
   const first = words.find(([word]) => !plainValue.test(word))
-  return first && findSecret(line, end + first.index)
+  return first && findSecret(line, start + first.index)
+}
+
+/** True for `connect_port=8080` and `weight1`. Short keywords do not count: other programs have `key` and `user` too. */
+function isGluedSetting(word: string): boolean {
+  const [, name = '', value = ''] = /^([a-z_]{5,}|path)(?:[:=]|(?=\d{1,3}$))(.*)/.exec(word) ?? []
+  return guessKeyword(name) === name && findSecret(`${name} ${value}`) === undefined
 }
 
 function listContexts(lines: readonly string[]): ReadonlyMap<number, Context> {

@@ -16,7 +16,7 @@ const longest = 2048
  */
 const beforeSecrets: readonly RegExp[] = [
   // Authentication, also with typos, or on one line. Its keywords and types stay visible.
-  /(?<![\w/.-])(?:(?:authentication|auth_type|auth_hmac)\b(?:[ \t{"]+(?:auth_type|PASS|AH)(?![^ \t\r}"]))*(?:[ \t{]+(?:auth_pass|key \d{1,3}\b))?|auth_pass(?:word|wd)?|auth_\w*)[ \t=:]*/i,
+  /(?<![\w/.-])(?:(?:authentication|auth[_-]type|auth_hmac)\b(?:[ \t{":=]+(?:auth_type|P[AS]{2,4}|AH|HA)(?![^ \t\r}"]))*(?:[ \t{]+(?:auth_pass|key \d{1,3}\b))?|auth[_-]pass(?:word|wd)?|auth_\w*)[ \t=:]*/i,
   /\bkey[ \t]+\d{1,3}[ \t]+(?![ \t]|"?file:)|\bhex:/,
   /(?:pass(?!ive)|secret|token|credential)[\w-]{0,40}[ \t=:]+/i,
   // The program of a script. After a typo in its keyword, only the path shows that it is one.

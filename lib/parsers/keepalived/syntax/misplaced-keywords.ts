@@ -2,6 +2,7 @@ import { type Action, fix, look } from '../../../core/action.ts'
 import { nearest } from '../../../core/nearest.ts'
 import { quote } from '../../../core/text.ts'
 import type { Diagnostic } from '../diagnostic.ts'
+import { guessKeyword } from '../file/known-words.ts'
 import type { KeywordBlocks } from '../keyword.ts'
 import { adviseForeign, adviseOlder, isHarmless } from '../keywords/foreign.ts'
 import { keepFirst } from '../merge.ts'
@@ -116,13 +117,15 @@ function suggest(stranger: Stranger, places: KeywordBlocks): Action {
   if (since !== undefined) return fix(`It needs keepalived ${since}: upgrade, or ${adviseOlder(word.text)}`)
   // Written in a file, such a word is a condition or a definition.
   if (/^(?:@|\$\w+=)/.test(word.text)) return fix('Write it into the file itself, not into a definition')
+  const [name = ''] = word.text.split(/[:=]/, 1)
+  if (name !== word.text && here.includes(name)) return fix(`Write a space after ${name}, without : or =`)
   const foreign = adviseForeign(word.text)
   if (foreign !== undefined) return fix(foreign)
   const other = here.find(name => name.toLowerCase() === word.text.toLowerCase())
   if (other !== undefined) return fix(`Write ${other}: case matters`)
   const home = places.get(word.text)
   if (home !== undefined) return fix(`It belongs ${listPlaces(home)}`)
-  const near = nearest(word.text, here)
+  const near = nearest(word.text, here) ?? nearest(guessKeyword(name) ?? '', here, 0)
   if (near !== undefined) return fix(`Did you mean ${near}?`)
   const far = nearest(word.text, [...places.keys()])
   if (far === undefined) {

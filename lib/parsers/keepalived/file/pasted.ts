@@ -1,0 +1,161 @@
+/** Characters in keepalived.conf that only look like ASCII, and the problems that they cause. */
+
+import { type Action, fix } from '../../../core/action.ts'
+import { decodeParts, encodeBytes } from '../../../core/bytes.ts'
+import { findLookalikes, type Lookalike, writeFix } from '../../../core/lookalike.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
+import type { Diagnostic } from '../diagnostic.ts'
+import type { SourceFile, Sources } from '../sources.ts'
+import { findComment } from '../syntax/lex.ts'
+import { findSecret } from './secrets.ts'
+
+const ruleOfKind = {
+  space: 'foreign-space',
+  invisible: 'invisible-character',
+  visible: 'typographic-character',
+} as const
+
+export interface Pasted extends Lookalike {
+  /** The offset and the bytes in the line. */
+  readonly start: number
+  readonly bytes: string
+  /** Undefined if the character may be part of a name: then only a problem that it causes counts. */
+  readonly rule: (typeof ruleOfKind)[Lookalike['kind']] | undefined
+}
+
+/** Bytes. keepalived reads a quarter of this as one line. */
+const maxLength = 4096
+/** Each problem is compared with each of these lines. */
+const maxSuspects = 1_000
+const fullWidth = /[\u3001-\u3011\uff01-\uff64]/
+/** The start of a value that must be ASCII, although keepalived accepts any bytes. */
+const inAsciiValue = /(?:^|\s)(?:interface|dev|virtualhost|path)\s+"?[^\s"]*$/
+/** The start of the path of a program or an include. */
+const inProgram = /^\s*(?:\w*script|misc_path|include\w?|notify\w*|quorum_\w+)\s+"?([^\s"]*)$/
+
+/**
+ * Finds the lookalikes of a line, and corrects them. Comments, texts in double quotes, the punctuation of Chinese
+ * words, and full-width characters in secrets do not count.
+ */
+export function findPasted(line: string): { readonly found: Pasted[]; readonly corrected: string } {
+  const end: number = Math.min(findComment(line).comment, maxLength)
+  const parts = Array.from(decodeParts(line.slice(0, end)), part => ({
+    ...part,
+    // This byte is the no-break space of Latin-1.
+    lookalike: findLookalikes(part.text.replace('\udca0', '\u00a0')).next().value,
+  }))
+  const found: Pasted[] = []
+  let corrected = ''
+  let isQuoted = false
+  for (const [at, { start, text, lookalike }] of parts.entries()) {
+    const bytes: string = encodeBytes(text)
+    if (text.split('"').length % 2 === 0) isQuoted = !isQuoted
+    // Another rule reports a byte order mark at the beginning of the file.
+    if (lookalike === undefined || (start === 0 && text === '\ufeff')) {
+      corrected += bytes
+      continue
+    }
+    const { kind } = lookalike
+    const program: string | undefined = inProgram.exec(corrected)?.[1]
+    const isSyntax: boolean =
+      inAsciiValue.test(corrected) || program === '' || (program !== undefined && kind === 'space')
+    const isText: boolean =
+      kind === 'visible' &&
+      !/[{}#"]/.test(lookalike.ascii) &&
+      [parts[at - 1], parts[at + 1]].some(part => part && !part.lookalike && part.text > '\x7f')
+    if (isText || (isQuoted && !isSyntax && kind !== 'invisible')) {
+      corrected += bytes
+      continue
+    }
+    const ascii: string = isSeparator(lookalike.ascii, corrected, parts[at + 1]?.text) ? ' ' : lookalike.ascii
+    const rule = isSyntax || !fullWidth.test(text) ? ruleOfKind[kind] : undefined
+    found.push({ ...lookalike, ascii, index: corrected.length, start, bytes, rule })
+    corrected += ascii
+  }
+  const secret = findSecret(corrected)
+  return {
+    found: found.filter(
+      ({ rule, index }) => rule !== undefined || !secret || index < secret.start || index >= secret.end,
+    ),
+    corrected: corrected + line.slice(end),
+  }
+}
+
+/** True for punctuation where keepalived needs a space, as in `lb_kind: DR;` and `192.0.2.10:80`. */
+function isSeparator(ascii: string, before: string, after: string = ' '): boolean {
+  if (ascii === ':' || ascii === '=') return /^\s*[a-z_]{4,} ?$|\.\d+$/i.test(before)
+  return /[,;.]/.test(ascii) && (/^\s/.test(after) || (ascii === ',' && /\s\d+$/.test(before)))
+}
+
+/** A command for the whole file is only safe for characters that no name or Chinese text needs. */
+export function fixPasted(pasted: Pasted, { identity }: SourceFile): Action {
+  const { character, bytes, ascii } = pasted
+  const advice: string = writeFix(pasted)
+  if (fullWidth.test(character)) return fix(advice)
+  const pattern: string = Buffer.from(bytes, 'latin1').toString('hex').toUpperCase().replace(/../g, '\\x$&')
+  return fix(advice, `sed -i ${quoteWord(`s/${pattern}/${ascii}/g`)} ${quoteWord(identity)}`)
+}
+
+function isStructure({ ascii }: Pasted): boolean {
+  return /[{}#]/.test(ascii)
+}
+
+interface Suspect {
+  readonly file: SourceFile
+  readonly line: number
+  readonly pasted: Pasted
+}
+
+/**
+ * Names a lookalike as the cause of each problem that disappears if the lookalikes are corrected. The rule stays,
+ * because it says what keepalived does with the file.
+ * @param diagnose returns all problems of a configuration
+ */
+export function blamePasted(
+  sources: Sources,
+  diagnostics: readonly Diagnostic[],
+  diagnose: (sources: Sources) => readonly Diagnostic[],
+): readonly Diagnostic[] {
+  if (diagnostics.length === 0) return diagnostics
+  const suspects = new Map<string, Suspect>()
+  const correct = (file: SourceFile): SourceFile => {
+    const lines: string[] = file.text.split('\n').map((text, at) => {
+      // Nobody has read the file that a corrected include would name.
+      if (!/[\x80-\xff]/.test(text) || /^\s*include\w?[ \t]/.test(text)) return text
+      const { found, corrected } = findPasted(text)
+      const pasted: Pasted | undefined = found.find(isStructure) ?? found[0]
+      if (pasted === undefined || suspects.size >= maxSuspects) return text
+      suspects.set(`${file.path}:${at + 1}`, { file, line: at + 1, pasted })
+      return corrected
+    })
+    return { ...file, text: lines.join('\n') }
+  }
+  const main: SourceFile[] = sources.main.map(correct)
+  const includes = new Map([...sources.includes].map(([key, files]) => [key, files.map(correct)]))
+  if (suspects.size === 0) return diagnostics
+  const placeOf = ({ mark }: Diagnostic): string => `${mark?.file}:${mark?.line}`
+  const remaining = new Set(diagnose({ main, includes }).map(each => each.rule + placeOf(each)))
+  const caused = new Set(diagnostics.filter(each => !remaining.has(each.rule + placeOf(each))))
+  // A lookalike in a name is probably innocent, unless a problem points at it.
+  const likely = new Set(suspects.values().filter(({ pasted }) => pasted.rule ?? isStructure(pasted)))
+  for (const each of caused) {
+    const suspect: Suspect | undefined = suspects.get(placeOf(each))
+    const { column = 0, length = 0 } = each.mark ?? {}
+    if (suspect && suspect.pasted.start + 1 >= column && suspect.pasted.start < column + length)
+      likely.add(suspect)
+  }
+  const causes: Suspect[] = [...(likely.size > 0 ? likely : suspects.values())]
+  return diagnostics.map(each => {
+    if (!caused.has(each)) return each
+    const { mark } = each
+    // A problem of a whole block, such as a missing brace, has its mark before its cause.
+    const cause: Suspect | undefined =
+      causes.find(({ file, line }) => file.path === mark?.file && line === mark.line) ??
+      causes.find(({ file, line }) => file.path === mark?.file && line > mark.line) ??
+      causes.at(-1)
+    if (cause === undefined) return each
+    const { file, line, pasted } = cause
+    const place = `line ${line}${file.path === mark?.file ? '' : ` of ${file.path}`}`
+    return { ...each, text: `${place} contains ${pasted.name}: ${each.text}`, hint: [fixPasted(pasted, file)] }
+  })
+}
