@@ -13,7 +13,11 @@ export interface Lookalike {
   readonly name: string
   /** The ASCII character that belongs there. Empty for an invisible character. */
   readonly ascii: string
+  /** It is punctuation of a Chinese or other non-ASCII text, so it is probably meant. */
+  readonly isInText: boolean
 }
+
+type Character = Omit<Lookalike, 'index' | 'isInText'>
 
 /** The first matching row counts. Without `ascii`, the compatibility form of Unicode (NFKC) gives it. */
 const rows: readonly (readonly [characters: string, name: string, ascii?: string])[] = [
@@ -36,9 +40,9 @@ const rows: readonly (readonly [characters: string, name: string, ascii?: string
 ]
 
 const anyRow = new RegExp(`[${rows.map(([characters]) => characters).join('')}]`, 'g')
-const known = new Map<string, Omit<Lookalike, 'index'>>()
+const known = new Map<string, Character>()
 
-function classify(character: string): Omit<Lookalike, 'index'> {
+function classify(character: string): Character {
   return known.getOrInsertComputed(character, () => {
     const [, words = '', ascii = character.normalize('NFKC')] =
       rows.find(([characters]) => new RegExp(`[${characters}]`).test(character)) ?? []
@@ -54,7 +58,44 @@ function show(ascii: string): string {
 
 /** The lookalikes of a text, in their order. For a text of bytes, call `decodeBytes` first. */
 export function* findLookalikes(text: string): Generator<Lookalike, undefined> {
-  for (const { 0: character, index } of text.matchAll(anyRow)) yield { ...classify(character), index }
+  const isLetter = (at: number): boolean => text.charAt(at) > '\x7f' && text.charAt(at).search(anyRow) < 0
+  let endOfText: number = -1
+  for (const { 0: character, index } of text.matchAll(anyRow)) {
+    const found: Character = classify(character)
+    // A brace, a comment or a quote may touch a Chinese name, and so may the colon before a value.
+    const isInText: boolean =
+      /[^ {}#"]/.test(found.ascii) &&
+      (index === endOfText || isLetter(index - 1) || (found.ascii !== ':' && isLetter(index + 1)))
+    if (isInText) endOfText = index + 1
+    yield { ...found, index, isInText }
+  }
+}
+
+export interface PastedLine extends Lookalike {
+  /** From 1. */
+  readonly line: number
+  /** The line in ASCII. */
+  readonly corrected: string
+}
+
+/**
+ * The first lookalike of each line of a configuration or a script, in at most 1000 lines. Comments, texts in quotes and
+ * Chinese punctuation do not count.
+ */
+export function listPastedLines(text: string): PastedLine[] {
+  const all: PastedLine[] = []
+  for (const [at, whole] of (text.search(anyRow) < 0 ? [] : text.split('\n')).entries()) {
+    const line: string = whole.slice(0, 2_000)
+    const code: string = line.replace(/"[^"]*"|'[^']*'|(?<!\S)#.*|^\s*;.*/g, part => ' '.repeat(part.length))
+    const found: Lookalike | undefined = findLookalikes(code).find(({ isInText }) => !isInText)
+    if (found && all.length < 1_000) all.push({ ...found, line: at + 1, corrected: toAscii(line) })
+  }
+  return all
+}
+
+/** True if a word processor has replaced the quotation marks around a text. */
+export function hasTypographicQuotes(text: string): boolean {
+  return /^[\u2018-\u201e\uff02]/.test(text) && /["']/.test(toAscii(text.slice(-1)))
 }
 
 /** Replaces the lookalikes of a text with ASCII: all of them, or those of one kind. */

@@ -1,3 +1,4 @@
+import { blameLookalike } from './lookalike.ts'
 import { listSome } from './text.ts'
 
 /**
@@ -25,6 +26,8 @@ export function nearest(
  * @param elsewhere where to find them, if they are many and none is similar
  */
 export function advise(word: string, names: readonly string[], elsewhere?: string): string {
+  const pasted: string | undefined = blameLookalike(word)
+  if (pasted !== undefined) return `it ${pasted}`
   const candidates = [...new Set(names)]
   const near = nearest(word, candidates)
   const meant = near === undefined ? related(word, candidates).slice(0, 2) : [near]

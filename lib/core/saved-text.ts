@@ -21,8 +21,3 @@ function decode(bytes: Buffer): string {
 
 /** Spaces that come with text from a web page or a word processor, as the content of a character class. */
 export const oddSpaces = '\u00a0\u2000-\u200a\u202f\u3000'
-
-/** True if a word processor has replaced the quotation marks around a text. */
-export function hasTypographicQuotes(text: string): boolean {
-  return /^[\u2018-\u201e]/.test(text) && /[\u2018-\u201e"']$/.test(text)
-}

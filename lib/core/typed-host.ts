@@ -35,5 +35,7 @@ export function guessHost(text: string): Endpoint | undefined {
 
 /** A URL or a login may contain a password. */
 export function hidePassword(text: string): string {
-  return text.replace(/^([^/]*)\/\/.*@|\/\/[^/]*@/s, '$1//***@').replace(/^([^/:]*):(?!\/\/).*@/s, '$1:***@')
+  return text
+    .replace(/^([^/]*)\/\/.*@|\/\/[^/]*@/s, '$1//***@')
+    .replace(/^([^/:\uff1a]*[:\uff1a])(?!\/\/).*([@\uff20])/s, '$1***$2')
 }

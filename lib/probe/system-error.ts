@@ -1,4 +1,5 @@
 import type { Hint } from '../core/action.ts'
+import { blameLookalike } from '../core/lookalike.ts'
 import { type Failure, type FailureKind, failure } from './outcome.ts'
 
 const reasons: Readonly<Record<string, readonly [FailureKind, string]>> = {
@@ -28,5 +29,10 @@ export function codeOf(error: unknown): string {
 export function explainSystemError(action: string, error: unknown, grant?: () => Hint): Failure {
   const code = codeOf(error)
   const [kind, reason] = reasons[code] ?? ['malformed', code || String(error)]
-  return failure(kind, `${action}: ${reason}`, kind === 'denied' ? grant?.() : undefined)
+  const pasted: string | undefined = kind === 'missing' ? blameLookalike(action) : undefined
+  return failure(
+    kind,
+    `${action}: ${reason}${pasted ? `, and its name ${pasted}` : ''}`,
+    kind === 'denied' ? grant?.() : undefined,
+  )
 }

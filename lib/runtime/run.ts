@@ -1,6 +1,7 @@
 import type { Hint } from '../core/action.ts'
 import { type Finding, metricsOf, override, state, statementsOf, withHost } from '../core/finding.ts'
 import type { Gap } from '../core/gap.ts'
+import { blameLookalike, hasTypographicQuotes } from '../core/lookalike.ts'
 import { fillLabels } from '../core/metric.ts'
 import { advise } from '../core/nearest.ts'
 import { say } from '../core/phrase.ts'
@@ -424,11 +425,28 @@ function addHostCheckLimit({ mode, values }: Call, finding: Finding): Finding {
   return { ...finding, text: say`${finding.text}. Host check only: ${mode.hostCheckLimit}` }
 }
 
+/**
+ * Names the lookalikes in values that are valid as they are, such as `-s “ok”`. They may be meant, so they only count if
+ * the result is not OK, or if a pattern that never matches makes it OK.
+ */
+function describePasted(call: Call, { state }: Finding): string[] {
+  if (state === 'OK' && call.values['invert-regex'] !== true) return []
+  const table: Table = tableOf(call.check, call.mode)
+  return listGiven(call).flatMap(({ name, typed, value = '' }) => {
+    const option = table[name]
+    // The message about a missing file has named it.
+    if (option === undefined || !('kind' in option) || option.kind.placeholder === 'FILE') return []
+    const pasted = blameLookalike(value, () => hasTypographicQuotes(value), option.secret)
+    return pasted === undefined ? [] : `the value of ${typed} ${pasted}, unless you mean it`
+  })
+}
+
 export function present(call: Call, examined: Examined, surroundings?: Surroundings): Result {
   const { check, mode, values } = call
   const notes = [
     ...describeCall(call),
     ...(examined.finding.state === 'UNKNOWN' ? describeFileAsHost(call) : []),
+    ...describePasted(call, examined.finding),
     ...(examined.finding.notes ?? []),
   ]
   const limited: Finding = addHostCheckLimit(call, examined.finding)

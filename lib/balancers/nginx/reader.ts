@@ -64,7 +64,8 @@ function readDirectives(main: string, files: ProxyFiles): Promise<Directive[]> {
     if (directives === undefined)
       files.problem ??= failure(
         'malformed',
-        `the braces of ${path} do not match, or exceed the limit of ${deepestBlock} nested blocks`,
+        files.pasted.find(each => each.startsWith(`${path}:`)) ??
+          `the braces of ${path} do not match, or exceed the limit of ${deepestBlock} nested blocks`,
         [fix('Test it', 'nginx -t')],
       )
     return expand(directives ?? [], depth)

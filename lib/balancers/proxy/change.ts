@@ -63,12 +63,12 @@ export async function hasEditedList(
 
 export async function testChange(
   proxy: RunningProxy,
-  config: ProxyConfig,
+  config: ProxyConfig & Pick<LocatedConfig, 'pasted'>,
   edited: number,
   probes: Probes,
   deadline: Deadline,
 ): Promise<FailedChange | undefined> {
-  const { usesEnvironment } = config
+  const { usesEnvironment, pasted = [] } = config
   const test: string = formatTest(proxy)
   const declared: Set<string> = listDeclared(config)
   const [found, reload] = await Promise.all([
@@ -80,7 +80,11 @@ export async function testChange(
     const hint: Hint = [look('Set the variables of its service, then run as root', test)]
     noteGap(`the changed files of ${proxy.name}`, failure('missing', text, hint), probes)
   }
-  const error: string | undefined = usesEnvironment ? undefined : found
+  const cause: string | undefined =
+    pasted.find(each => found?.includes(each.split(' ', 1).join())) ?? pasted[0]
+  const error: string | undefined = usesEnvironment
+    ? undefined
+    : found && [cause ?? [], found].flat().join('. ')
   return error === undefined && reload === undefined ? undefined : { test, error, reload }
 }
 

@@ -1,4 +1,5 @@
 import { formatCount, formatSize, limits } from '../../core/limits.ts'
+import { explainLookalike, listPastedLines } from '../../core/lookalike.ts'
 import type { Distrust } from '../../probe/distrust.ts'
 import { findDistrust, limitSight } from '../../probe/distrust.ts'
 import { matches } from '../../probe/files/glob.ts'
@@ -18,6 +19,8 @@ export class ProxyFiles {
   /** Those that a pattern has found in a folder. */
   readonly listed = new Set<string>()
   problem: Failure | undefined
+  /** The lines with a lookalike: `FILE:LINE contains …`. They may explain why the files are invalid. */
+  readonly pasted: string[] = []
   /** See RunningProxy. It applies to all files after the first one that another user may change. */
   distrust: Distrust | undefined
   runsCode: boolean = false
@@ -43,6 +46,8 @@ export class ProxyFiles {
       (known === undefined ? await readTextFile(path, limits.proxyConfig, this.#probes) : success(known))
     if (text.ok && known === undefined) {
       this.#texts.set(path, text.value)
+      for (const { line, character } of listPastedLines(text.value))
+        this.pasted.push(`${path}:${line} ${explainLookalike(character)}`)
       this.distrust ??= await findDistrust(path, this.#own)
     }
     this.runsCode ||= text.ok && code.test(text.value)

@@ -136,6 +136,8 @@ export interface Complaint {
 export interface LocatedConfig extends ProxyConfig {
   readonly files: readonly string[]
   /** Those that a pattern has found in a folder. */
+  /** See ProxyFiles. */
+  readonly pasted?: readonly string[]
   readonly listed: readonly string[]
 }
 

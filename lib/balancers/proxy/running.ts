@@ -204,5 +204,8 @@ export async function readConfig(
       fix('Start it with the whole path of its file'),
     ])
   const config: ProxyConfig = await reader.readConfig(paths, files)
-  return files.problem ?? success({ ...config, files: [...files.paths], listed: [...files.listed] })
+  return (
+    files.problem ??
+    success({ ...config, files: [...files.paths], listed: [...files.listed], pasted: files.pasted })
+  )
 }

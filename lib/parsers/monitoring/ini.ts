@@ -1,3 +1,5 @@
+import { blameLookalike, toAscii } from '../../core/lookalike.ts'
+
 /** A line of a section. Without `=`, its value is empty. */
 export interface IniEntry {
   readonly line: number
@@ -30,4 +32,12 @@ export function parseIni(text: string): Ini {
     entries.push({ line: at + 1, key: key.trimEnd(), value: content.slice(key.length + 1).trimStart() })
   }
   return { ok: true, sections }
+}
+
+/** Names a lookalike in a section name, in a key with its `=`, or as a comment sign. The rest of a line may be secret. */
+export function explainPastedSyntax(line: string = ''): string | undefined {
+  const content: string = line.trim().slice(0, 200)
+  const [syntax = ''] = /^(?:[#;]|\[[^\]]*.?|[^=:]*[=:])/.exec(toAscii(content, 'visible')) ?? []
+  const cause = blameLookalike(content.slice(0, syntax.length), plain => plain.startsWith('['))
+  return cause && `it ${cause}`
 }

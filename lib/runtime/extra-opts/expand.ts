@@ -1,6 +1,6 @@
+import { blameLookalike, hasTypographicQuotes, toAscii } from '../../core/lookalike.ts'
 import { undecodable } from '../../core/saved-text.ts'
 import { quote } from '../../core/text.ts'
-import type { IniEntry } from '../../parsers/monitoring/ini.ts'
 import { type Failure, failure, type Outcome, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { commonOptions } from '../cli/common.ts'
@@ -126,10 +126,11 @@ function findOption(table: Table, written: string): string | undefined {
   return second === undefined ? only : undefined
 }
 
-function readEntry(table: Table, { key, value }: IniEntry): ReadEntry {
+function readEntry(table: Table, { key, value, pasted }: FileEntry): ReadEntry {
   const name = findOption(table, key)
   const option = table[name ?? '']
-  if (name === undefined || option === undefined) return { ok: false, problem: explainUnknown(table, key) }
+  if (name === undefined || option === undefined)
+    return { ok: false, problem: pasted ?? explainUnknown(table, key) }
   if (option.notInFile !== undefined)
     return { ok: false, problem: `--${name} is not allowed in a file: ${option.notInFile}` }
   const words = writeOption(name, option, value)
@@ -161,9 +162,16 @@ function explainUnknown(table: Table, key: string): string {
 
 function explainValue(name: string, option: Option, value: string): string {
   if (value.includes(undecodable)) return `the value of ${name} is not UTF-8, save the file as UTF-8`
+  const isQuoted: boolean = /^["']/.test(toAscii(value))
+  const pasted = blameLookalike(
+    value,
+    plain => writeOption(name, option, plain) !== undefined,
+    isQuoted || ('secret' in option && option.secret),
+  )
+  if (pasted !== undefined) return `the value of ${name} ${pasted}`
   if (!('kind' in option)) return `${name} takes no value, write ${name}=`
-  const advice = /^["'\u2018-\u201e]/.test(value)
-    ? ', remove the quotes'
+  const advice = isQuoted
+    ? `, remove the ${hasTypographicQuotes(value) ? 'typographic ' : ''}quotes`
     : /\s[#;]/.test(value)
       ? ', move the comment to a line of its own'
       : ''

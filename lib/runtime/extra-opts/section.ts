@@ -1,14 +1,17 @@
 import { fix } from '../../core/action.ts'
+import { toAscii } from '../../core/lookalike.ts'
 import { decodeSavedText } from '../../core/saved-text.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { quote } from '../../core/text.ts'
-import { type IniEntry, parseIni } from '../../parsers/monitoring/ini.ts'
+import { explainPastedSyntax, type IniEntry, parseIni } from '../../parsers/monitoring/ini.ts'
 import { type Failure, failure, type Outcome, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { Locator } from '../cli/option-types.ts'
 
 export interface FileEntry extends IniEntry {
   readonly file: string
+  /** Names a lookalike in the syntax of the line. */
+  readonly pasted: string | undefined
 }
 
 const sizeLimit = 1_048_576
@@ -43,20 +46,28 @@ export async function readSection(
   const file = found.value
   const bytes = await readTrusted(file, probes)
   if (!bytes.ok) return bytes
-  const ini = parseIni(decodeSavedText(bytes.value))
+  const text: string = decodeSavedText(bytes.value)
+  const ini = parseIni(text)
   const names = locator.section === undefined ? defaults : [locator.section]
   const expected = quote(`[${names[0]}]`)
-  if (!ini.ok)
-    return failure('malformed', `${quote(file)}, line ${ini.line}: expected a section such as ${expected}`)
+  const lines: string[] = text.split('\n')
+  const refuse = (line: number, problem?: string): Failure =>
+    failure('malformed', `${quote(file)}, line ${line}: ${explainPastedSyntax(lines[line - 1]) ?? problem}`)
+  if (!ini.ok) return refuse(ini.line, `expected a section such as ${expected}`)
   const [name, replaced] = names.filter(each => ini.sections.has(each))
   const entries = name === undefined ? undefined : ini.sections.get(name)
-  if (entries === undefined) return failure('missing', `${quote(file)} has no section ${expected}`)
+  if (entries === undefined) {
+    const at: number = lines.findIndex(line => toAscii(line).trim() === `[${names[0]}]`)
+    return at < 0 ? failure('missing', `${quote(file)} has no section ${expected}`) : refuse(at + 1)
+  }
   // An empty section of the check has one use: it hides that of the plugin which the check replaces.
   if (entries.length === 0 && replaced === undefined)
     return failure('missing', `the section ${quote(`[${name}]`)} of ${quote(file)} has no option`, [
       fix('Write its options without # or ;, or remove --extra-opts'),
     ])
-  return success(entries.map(entry => ({ ...entry, file })))
+  return success(
+    entries.map(entry => ({ ...entry, file, pasted: explainPastedSyntax(lines[entry.line - 1]) })),
+  )
 }
 
 async function findFile(probes: Probes): Promise<Outcome<string>> {

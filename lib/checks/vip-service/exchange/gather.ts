@@ -6,6 +6,7 @@ import { failure, type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import type { TcpAttempt } from '../facts.ts'
 import { hideEchoes } from '../http/gather/redact.ts'
+import { addPastedCause } from '../http/gather/secret-line.ts'
 import { readSource } from '../http/gather/secrets.ts'
 import { type TcpGiven, usesLogin } from '../tcp/options.ts'
 
@@ -23,9 +24,11 @@ export async function readExchange(
   const at: number = line.value.indexOf(':')
   if (at >= 0)
     return success({ ...exchange, user: line.value.slice(0, at), password: line.value.slice(at + 1) })
-  return failure('malformed', `${quote(file)} does not contain USER:PASSWORD`, [
-    fix('Write USER:PASSWORD into its first line. For Redis without users, write :PASSWORD'),
-  ])
+  return failure(
+    'malformed',
+    `${quote(file)} does not contain USER:PASSWORD${addPastedCause(line.value, /:/)}`,
+    [fix('Write USER:PASSWORD into its first line. For Redis without users, write :PASSWORD')],
+  )
 }
 
 /** The library of a database may repeat the password in its own error. */

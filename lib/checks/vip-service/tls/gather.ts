@@ -3,6 +3,7 @@ import { quote } from '../../../core/text.ts'
 import type { TlsRequest } from '../../../probe/net/target.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
+import { addPastedCause } from '../http/gather/secret-line.ts'
 import type { ServiceOptions } from '../options.ts'
 
 /** The PEM texts of a TLS connection. */
@@ -22,7 +23,8 @@ export async function readTlsFiles(options: ServiceOptions, probes: Probes): Pro
     const bytes = await probes.readFile(path, pemLimit)
     if (!bytes.ok) return bytes
     const text = tidyPem(decodeSavedText(bytes.value))
-    if (!text.includes('-----BEGIN ')) return failure('malformed', `${quote(path)} is not a PEM file`)
+    if (!text.includes('-----BEGIN '))
+      return failure('malformed', `${quote(path)} is not a PEM file${addPastedCause(text, /-BEGIN /)}`)
     texts[name] = text
   }
   return success(texts)

@@ -1,6 +1,6 @@
 import { deflateSync } from 'node:zlib'
 import { type Gap, gapLimit } from '../../../core/gap.ts'
-import { addAddress } from '../../../parsers/host/boot/commands.ts'
+import { addAddress, listWords } from '../../../parsers/host/boot/commands.ts'
 import { unknown } from '../../../parsers/host/boot/shell.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { type Boot, type Known, ofKeepalived, readBoot } from '../../../probe/host/boot/boot.ts'
@@ -76,7 +76,7 @@ async function compareWithBoot(roles: Roles, probes: Probes, deadline: Deadline)
   ]
   const unread: Unread[] = selectUnread(found, boot)
   const facts: BootFact[] = found
-    .map(each => weigh(each, unread))
+    .map(each => weigh(blamePasted(each, boot), unread))
     .toSorted((one, other) => Number(one.effect === 'restored') - Number(other.effect === 'restored'))
     .slice(0, mostFacts)
   return {
@@ -131,6 +131,21 @@ function selectUnread(found: readonly FoundNeed[], { files }: Boot): Unread[] {
   if (found.some(({ kind }) => kind === 'setting')) topics.add('sysctl')
   const byTopic = Map.groupBy(files.unread.values(), ({ topic }) => topic)
   return [...topics].flatMap(topic => byTopic.get(topic)?.slice(0, 2) ?? []).slice(0, gapLimit + 2)
+}
+
+/** Names a line that would restore something, but has a character that only looks like ASCII. */
+function blamePasted(found: FoundNeed, { files }: Boot): FoundNeed {
+  const { kind, name, effect, obstacle, place } = found
+  if (effect === 'restored' || (obstacle !== undefined && obstacle.reason !== 'unknown form')) return found
+  // A script names a setting by its path.
+  const names = (line: string): boolean =>
+    kind === 'setting' ? line.replaceAll('/', '.').includes(name) : listWords(line).includes(name)
+  for (const [at, { corrected, character }] of files.pasted) {
+    const detail: string = character.charCodeAt(0).toString(16)
+    if (at === place || names(corrected))
+      return { ...found, place: at, obstacle: { reason: 'pasted character', name: at, detail } }
+  }
+  return found
 }
 
 /** A loss is only certain if no unread file could prevent it. */

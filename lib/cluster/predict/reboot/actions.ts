@@ -46,6 +46,8 @@ function removeObstacle(obstacle: Obstacle, facts: NonEmpty<BootFact>, hasSystem
           `Remove the line with ${detail === 'ifcfg' ? 'ONBOOT=no or ONPARENT=no' : 'autoconnect=false'} from ${name}`,
         ),
       ]
+    case 'pasted character':
+      return [fix(`Type ${name} again, with ASCII characters only`)]
     case 'other value':
       return [saveSettings(facts), orElse(fix(`Correct ${name}`))]
     case 'not read':

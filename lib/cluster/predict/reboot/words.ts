@@ -1,4 +1,5 @@
 import { describeFlaw } from '../../../checks/lvs-realserver/vip-script/flaw.ts'
+import { explainLookalike } from '../../../core/lookalike.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { BootFact, Need } from '../../wire/boot.ts'
 
@@ -48,6 +49,8 @@ export function explainFate({ obstacle, place }: BootFact): string | undefined {
       return `${detail === 'nmcli' || detail === 'ifupdown' ? place?.replace(/:\d+$/, '') : name} does not activate its interface at boot`
     case 'other value':
       return `${name} sets it to ${detail}`
+    case 'pasted character':
+      return `${name} ${explainLookalike(String.fromCharCode(Number(`0x${detail}`)))}`
     case 'no module':
       return `${place} is applied before the module ${name} is loaded`
     case 'not read':

@@ -23,7 +23,14 @@ import {
   type Shape,
 } from './site-shape.ts'
 import { separateTraffic } from './site-traffic.ts'
-import { findMistyped, keepSpelling, type PlacedMistake, replaceOddSpaces, typedText } from './site-typing.ts'
+import {
+  findMistyped,
+  findPasted,
+  keepSpelling,
+  type PlacedMistake,
+  replaceOddSpaces,
+  typedText,
+} from './site-typing.ts'
 
 /** A file may have thousands of doubtful values. */
 const mostNotes = 5
@@ -58,18 +65,24 @@ export function readSiteForChecks(text: string, file: string, home?: string): Si
     const { line, col } = lines.linePos(at)
     return new Refusal(`${file}:${line}:${col}: ${problem}`, hint)
   }
-  // A mistyped text is the likely cause of any other mistake in its line.
+  // A mistyped text or a pasted character is the likely cause of any other mistake in its line.
+  const pasted: PlacedMistake[] = findPasted(yaml, lines.lineStarts)
+  const causes: PlacedMistake[] = [...mistyped, ...pasted]
   const refuse = (mistake: PlacedMistake): Refusal =>
-    locate(mistyped.find(each => lineOf(each) === lineOf(mistake)) ?? mistake)
+    locate(causes.find(each => lineOf(each) === lineOf(mistake)) ?? mistake)
   const place = (path: Path, problem: string): PlacedMistake => ({
     at: placeOf(document, path),
     problem: `${nameOf(path)}: ${problem}`,
   })
   const [error] = document.errors
   if (error !== undefined) {
-    const [at] = error.pos
+    const [at, end] = error.pos
+    // YAML notices a missing colon or bracket in the next line.
+    const cause = pasted.findLast(
+      each => lineOf(each) >= lines.linePos(at).line - 1 && lineOf(each) <= lines.linePos(end).line,
+    )
     const hint = adviseSyntax(error.code, yaml.split('\n')[lines.linePos(at).line - 1] ?? '')
-    throw locate({ at, problem: `invalid YAML: ${error.message}`, hint })
+    throw locate(cause ?? { at, problem: `invalid YAML: ${error.message}`, hint })
   }
   const written: unknown = toValue(document, refuse)
   const doubts: PlacedMistake[] = mistyped.slice(0, mostNotes)
@@ -84,8 +97,8 @@ export function readSiteForChecks(text: string, file: string, home?: string): Si
   })
   const { site, skipped } = validate(value, issue => refuse(explainIssue(issue, document, value)))
   const notes: string[] = [
-    ...skipped.map(({ message }) => `the checks ignore this setting: ${message}`),
-    ...doubts.map(locate).map(({ message, hint = [] }) => [message, ...hint.map(spellAction)].join('. ')),
+    ...skipped.map(each => `the checks ignore this setting: ${formatNote(each)}`),
+    ...doubts.map(refuse).map(formatNote),
   ]
   const hasSshOption: boolean = site.transport === 'nrpe' && site.options.check_lvs_cluster?.ssh === true
   return {
@@ -93,6 +106,10 @@ export function readSiteForChecks(text: string, file: string, home?: string): Si
     ...(notes.length > 0 && { notes, skipped: skipped[0] }),
     ...(hasSshOption && { transportOfOption: document.has('transport') ? 'against nrpe' : 'alone' }),
   }
+}
+
+function formatNote({ message, hint = [] }: Refusal): string {
+  return [message, ...hint.map(spellAction)].join('. ')
 }
 
 function moveTraffic(site: Site): Site {

@@ -2,7 +2,15 @@
 
 import { type Document, visit } from 'yaml'
 import { fix } from '../../../core/action.ts'
-import { hasTypographicQuotes, oddSpaces, undecodable } from '../../../core/saved-text.ts'
+import {
+  findLookalikes,
+  hasTypographicQuotes,
+  type Lookalike,
+  listPastedLines,
+  toAscii,
+  writeFix,
+} from '../../../core/lookalike.ts'
+import { undecodable } from '../../../core/saved-text.ts'
 import type { SiteMistake } from './site-shape.ts'
 
 /** An unquoted value that YAML reads as a number or as a truth value. Only its place shows whether it is a text. */
@@ -38,11 +46,11 @@ export function readSeconds(text: string): number | undefined {
 /** `5%`, `0.5 %` */
 export const percentWithUnit: RegExp = /^\d{1,9}(?:\.\d{1,9})? ?%$/
 
-const quotedOrSpaces = new RegExp(`"[^"\\n]*"|'[^'\\n]*'|[ ${oddSpaces}]+`, 'g')
+const quotedOrSpaces = /"[^"\n]*"|'[^'\n]*'|\p{Zs}+/gu
 
 /** Replaces no-break spaces that indent or separate. Those within a text may be meant: a page can contain them. */
 export function replaceOddSpaces(yaml: string): string {
-  if (!new RegExp(`[${oddSpaces}]`).test(yaml)) return yaml
+  if (toAscii(yaml, 'space') === yaml) return yaml
   return yaml.replace(quotedOrSpaces, (found: string, at: number) => {
     const [before, after] = [yaml[at - 1] ?? '\n', yaml[at + found.length] ?? '\n']
     const separates: boolean = '\n:,-[{'.includes(before) || '\n#]}'.includes(after)
@@ -62,15 +70,19 @@ export function findMistyped(document: Document): PlacedMistake[] {
       hint: [fix('Write the value in quotes')],
     }))
   visit(document, {
-    Scalar(_, { source = '', type, range }) {
-      const mistake: SiteMistake | undefined = explainCharacters(source, type === 'PLAIN')
+    Scalar(place, { source = '', type, range }) {
+      const mistake: SiteMistake | undefined = explainCharacters(
+        source,
+        type === 'PLAIN',
+        typeof place === 'number',
+      )
       if (mistake !== undefined) found.push({ ...mistake, at: range?.[0] ?? 0 })
     },
   })
   return found
 }
 
-function explainCharacters(text: string, isUnquoted: boolean): SiteMistake | undefined {
+function explainCharacters(text: string, isUnquoted: boolean, isItem: boolean): SiteMistake | undefined {
   if (text.includes(undecodable))
     return { problem: 'this text is not UTF-8', hint: [fix('Save the file as UTF-8')] }
   if (isUnquoted && hasTypographicQuotes(text))
@@ -78,7 +90,31 @@ function explainCharacters(text: string, isUnquoted: boolean): SiteMistake | und
       problem: 'this text has typographic quotes',
       hint: [fix('Replace them with ". If they belong to the text, write " around it')],
     }
-  return undefined
+  // YAML reads `[a，b]` as one item.
+  const pasted: Lookalike | undefined = findLookalikes(text).find(
+    ({ character, ascii, isInText }) =>
+      character === '\u200b' || (isUnquoted && isItem && ascii === ',' && !isInText),
+  )
+  return pasted && explainPasted(pasted)
+}
+
+function explainPasted(pasted: Lookalike, needsSpace?: boolean): SiteMistake {
+  return {
+    problem: `this line contains ${pasted.name}`,
+    hint: [fix(`${writeFix(pasted)}${needsSpace ? ' and a space' : ''}`)],
+  }
+}
+
+/** The first lookalike of each line. It only counts if the line has a mistake: it may belong to a text. */
+export function findPasted(yaml: string, lineStarts: readonly number[]): PlacedMistake[] {
+  return listPastedLines(yaml).map(pasted => ({
+    // The colon of a key needs a space after it.
+    ...explainPasted(
+      pasted,
+      pasted.ascii === ':' && /(?:^|[ {,])[a-z-]+:\S$/.test(pasted.corrected.slice(0, pasted.index + 2)),
+    ),
+    at: (lineStarts[pasted.line - 1] ?? 0) + pasted.index,
+  }))
 }
 
 /** YAML would turn the name `01` into 1, and the text `1.10` into 1.1. */

@@ -1,7 +1,7 @@
 /** Characters in keepalived.conf that only look like ASCII, and the problems that they cause. */
 
 import { type Action, fix } from '../../../core/action.ts'
-import { decodeParts, encodeBytes } from '../../../core/bytes.ts'
+import { decodeBytes, encodeBytes } from '../../../core/bytes.ts'
 import { findLookalikes, type Lookalike, writeFix } from '../../../core/lookalike.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import type { Diagnostic } from '../diagnostic.ts'
@@ -25,6 +25,7 @@ export interface Pasted extends Lookalike {
 
 /** Bytes. keepalived reads a quarter of this as one line. */
 const maxLength = 4096
+const maxPerLine = 100
 /** Each problem is compared with each of these lines. */
 const maxSuspects = 1_000
 const fullWidth = /[\u3001-\u3011\uff01-\uff64]/
@@ -39,39 +40,33 @@ const inProgram = /^\s*(?:\w*script|misc_path|include\w?|notify\w*|quorum_\w+)\s
  */
 export function findPasted(line: string): { readonly found: Pasted[]; readonly corrected: string } {
   const end: number = Math.min(findComment(line).comment, maxLength)
-  const parts = Array.from(decodeParts(line.slice(0, end)), part => ({
-    ...part,
-    // This byte is the no-break space of Latin-1.
-    lookalike: findLookalikes(part.text.replace('\udca0', '\u00a0')).next().value,
-  }))
+  const written: string = decodeBytes(line.slice(0, end))
+  // This byte is the no-break space of Latin-1.
+  const text: string = written.replaceAll('\udca0', '\u00a0')
   const found: Pasted[] = []
-  let corrected = ''
-  let isQuoted = false
-  for (const [at, { start, text, lookalike }] of parts.entries()) {
-    const bytes: string = encodeBytes(text)
-    if (text.split('"').length % 2 === 0) isQuoted = !isQuoted
-    // Another rule reports a byte order mark at the beginning of the file.
-    if (lookalike === undefined || (start === 0 && text === '\ufeff')) {
-      corrected += bytes
-      continue
-    }
-    const { kind } = lookalike
+  let [corrected, next, start] = ['', 0, 0]
+  for (const lookalike of findLookalikes(text).take(maxPerLine)) {
+    const { kind, character, index, isInText } = lookalike
+    const before: string = encodeBytes(written.slice(next, index))
+    corrected += before
+    start += before.length
+    next = index
     const program: string | undefined = inProgram.exec(corrected)?.[1]
     const isSyntax: boolean =
       inAsciiValue.test(corrected) || program === '' || (program !== undefined && kind === 'space')
-    const isText: boolean =
-      kind === 'visible' &&
-      !/[{}#"]/.test(lookalike.ascii) &&
-      [parts[at - 1], parts[at + 1]].some(part => part && !part.lookalike && part.text > '\x7f')
-    if (isText || (isQuoted && !isSyntax && kind !== 'invisible')) {
-      corrected += bytes
-      continue
-    }
-    const ascii: string = isSeparator(lookalike.ascii, corrected, parts[at + 1]?.text) ? ' ' : lookalike.ascii
-    const rule = isSyntax || !fullWidth.test(text) ? ruleOfKind[kind] : undefined
+    const isQuoted: boolean = text.slice(0, index).split('"').length % 2 === 0
+    if (isInText || (isQuoted && !isSyntax && kind !== 'invisible')) continue
+    // Another rule reports a byte order mark at the beginning of the file.
+    if (index === 0 && character === '\ufeff') continue
+    const bytes: string = encodeBytes(written.charAt(index))
+    const ascii: string = isSeparator(lookalike.ascii, corrected, text[index + 1]) ? ' ' : lookalike.ascii
+    const rule = isSyntax || !fullWidth.test(character) ? ruleOfKind[kind] : undefined
     found.push({ ...lookalike, ascii, index: corrected.length, start, bytes, rule })
     corrected += ascii
+    start += bytes.length
+    next++
   }
+  corrected += line.slice(start, end)
   const secret = findSecret(corrected)
   return {
     found: found.filter(
@@ -156,6 +151,10 @@ export function blamePasted(
     if (cause === undefined) return each
     const { file, line, pasted } = cause
     const place = `line ${line}${file.path === mark?.file ? '' : ` of ${file.path}`}`
-    return { ...each, text: `${place} contains ${pasted.name}: ${each.text}`, hint: [fixPasted(pasted, file)] }
+    return {
+      ...each,
+      text: `${place} contains ${pasted.name}: ${each.text}`,
+      hint: [fixPasted(pasted, file)],
+    }
   })
 }

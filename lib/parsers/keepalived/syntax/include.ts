@@ -1,7 +1,6 @@
 import { fix, look, runCommand } from '../../../core/action.ts'
 import { expandBraces } from '../../../core/brace-list.ts'
 import type { Mark } from '../../../core/mark.ts'
-import { blameLookalike } from '../../../core/lookalike.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { quote } from '../../../core/text.ts'
 import { baseName } from '../../host/processes.ts'
@@ -93,8 +92,7 @@ function describeMissing({ keyword, pattern, mark }: Include): Diagnostic {
       : /\s/.test(pattern)
         ? fix('Write one include for each file: keepalived reads the whole line as one path')
         : look('Find it', `ls -l ${pattern.replace(/[^*?]+/g, part => quoteWord(part))}`)
-  const pasted: string | undefined = blameLookalike(pattern)
-  const facts = { mark, hint: [pasted === undefined ? action : fix(`The path ${pasted}`)], values: { path: pattern } }
+  const facts = { mark, hint: [action], values: { path: pattern } }
   if (isPattern) {
     return { rule: 'include-no-match', text: `no file matches ${quote(pattern)}: ${effect}`, ...facts }
   }

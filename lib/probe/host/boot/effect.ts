@@ -19,7 +19,7 @@ export const reasons = [
   ...['disabled', 'masked', 'transient', 'init script disabled', 'not called', 'not automatic'],
   ...['line ends', 'byte order mark', 'not executable', 'no first line', 'no interpreter'],
   ...['other value', 'no module', 'not read', 'no restart policy', 'unknown restart policy', 'other file'],
-  ...['unknown form', 'undone', 'failed', 'skipped', 'dotted name', 'run time'],
+  ...['unknown form', 'undone', 'failed', 'skipped', 'dotted name', 'run time', 'pasted character'],
 ] as const
 
 /** Why a boot does not do what a file says. */
@@ -27,7 +27,7 @@ export interface Obstacle extends Omit<Flaw, 'reason'> {
   readonly reason: (typeof reasons)[number]
   /** The unit, file, interface or container that has this obstacle. */
   readonly name: string
-  /** The other value, the engine of the container, or the program that manages the interface. */
+  /** The other value, the code of a character in hex, the engine of the container, or the program that manages the interface. */
   readonly detail?: string
   /** Of a script with a flaw: nothing was found that runs it, so it may be an old copy. */
   readonly isUnused?: true

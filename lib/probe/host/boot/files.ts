@@ -1,5 +1,7 @@
 import { posix } from 'node:path'
+import { decodeBytes } from '../../../core/bytes.ts'
 import { formatSize } from '../../../core/limits.ts'
+import { listPastedLines, type PastedLine } from '../../../core/lookalike.ts'
 import { type Entry, listEntries, listLines } from '../../../parsers/host/boot/lines.ts'
 import type { Deadline } from '../../deadline.ts'
 import { findDistrust, limitSight } from '../../distrust.ts'
@@ -24,6 +26,8 @@ const bytesOfLine = 100
 /** Reads the files of a boot within limits, and keeps a list of those that it could not read. */
 export class BootFiles {
   readonly unread = new Map<string, Unread>()
+  /** The lines with a lookalike, by their place. */
+  readonly pasted = new Map<string, PastedLine>()
   readonly probes: Probes
   readonly deadline: Deadline
   readonly #folders = new Map<string, Outcome<readonly string[]>>()
@@ -56,6 +60,8 @@ export class BootFiles {
     if (text.ok && text.value !== undefined) this.#distrust ??= await findDistrust(path, this.probes)
     if (!text.ok) this.#note(path, topic, text)
     if (!text.ok || text.value === undefined) return undefined
+    for (const each of listPastedLines(decodeBytes(text.value)))
+      if (this.pasted.size < most.files) this.pasted.set(`${path}:${each.line}`, each)
     // Each use makes an object for each line.
     this.#bytes += text.value.length + bytesOfLine * text.value.split('\n').length
     return text.value

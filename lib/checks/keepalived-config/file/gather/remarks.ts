@@ -1,4 +1,7 @@
+import { fix } from '../../../../core/action.ts'
 import { addPlace } from '../../../../core/fold.ts'
+import { blameLookalike } from '../../../../core/lookalike.ts'
+import { spell } from '../../../../core/phrase.ts'
 import { severity } from '../../../../core/state.ts'
 import { count } from '../../../../core/text.ts'
 import { conceal } from '../../../../parsers/keepalived/file/conceal.ts'
@@ -15,6 +18,8 @@ import { isVersionUnknown } from './version.ts'
 const remarkLimit = 300
 /** A lost brace has as many places as the lines that it swallows. */
 const placeLimit = 6
+/** The rules for a file or a user that does not exist. Their hints would repeat a pasted character. */
+const ofMissingFile = /^(?:script-(?:user-)?missing|include-(?:missing|no))/
 
 /** The facts of a configuration. `more` are problems that the file alone does not show. */
 export function toReading(
@@ -62,5 +67,6 @@ function toRemark(diagnostic: ConfigDiagnostic, lines: Lines): Remark {
     }),
     ...(more > 0 ? [`… and ${count(more, 'more place')}`] : []),
   ]
-  return { rule, text, mark, hint, about, values, details }
+  const pasted: string | undefined = ofMissingFile.test(rule) ? blameLookalike(spell(text)) : undefined
+  return { rule, text, mark, hint: pasted ? [fix(`Its name ${pasted}`)] : hint, about, values, details }
 }

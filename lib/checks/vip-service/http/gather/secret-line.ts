@@ -1,5 +1,6 @@
 import { fix } from '../../../../core/action.ts'
-import { decodeSavedText, hasTypographicQuotes, undecodable } from '../../../../core/saved-text.ts'
+import { blameLookalike, explainLookalike, hasTypographicQuotes } from '../../../../core/lookalike.ts'
+import { decodeSavedText, undecodable } from '../../../../core/saved-text.ts'
 import { quote } from '../../../../core/text.ts'
 import { failure, type Outcome, success } from '../../../../probe/outcome.ts'
 
@@ -12,7 +13,21 @@ export function findSecret(bytes: Buffer, path: string): Outcome<string> {
   if (line === undefined) return failure('malformed', `${quote(path)} is empty, or it has only comments`)
   if (line.includes(undecodable) || line.includes('\0'))
     return failure('malformed', `${quote(path)} is not UTF-8`, [fix('Save the file as UTF-8')])
-  if (/^(["']).*\1$/.test(line) || hasTypographicQuotes(line))
-    return failure('malformed', `the text in ${quote(path)} is in quotes`, [fix('Remove the quotes')])
+  const isTypographic: boolean = hasTypographicQuotes(line)
+  if (isTypographic || /^(["']).*\1$/.test(line))
+    return failure(
+      'malformed',
+      `the text in ${quote(path)} is in ${isTypographic ? 'typographic ' : ''}quotes`,
+      [fix('Remove the quotes')],
+    )
+  // trim() leaves this character, which a copy from a web page often includes.
+  if (/^\u200b|\u200b$/.test(line))
+    return failure('malformed', `${quote(path)} ${explainLookalike('\u200b')}`)
   return success(line)
+}
+
+/** Names the first lookalike that keeps a secret from having its form, as the end of a message. */
+export function addPastedCause(secret: string, form: RegExp): string {
+  const cause: string | undefined = blameLookalike(secret, plain => form.test(plain), true)
+  return cause === undefined ? '' : `. It ${cause}`
 }

@@ -5,7 +5,7 @@ import type { HttpAttempt } from '../../facts.ts'
 import { readTlsFiles, type TlsFiles } from '../../tls/gather.ts'
 import type { HttpGiven } from '../options.ts'
 import { pathOf } from '../request.ts'
-import { findSecret } from './secret-line.ts'
+import { addPastedCause, findSecret } from './secret-line.ts'
 
 /** Values from files and the environment. They are never part of the facts. */
 export interface Secrets {
@@ -15,6 +15,7 @@ export interface Secrets {
 }
 
 const secretLimit = 65_536
+const printable = /^[\x21-\x7e]+$/
 
 /** Authorization headers and TLS files of an HTTP request. */
 export async function readHttpSecrets(options: HttpGiven, probes: Probes): Promise<Outcome<Secrets>> {
@@ -28,8 +29,11 @@ export async function readHttpSecrets(options: HttpGiven, probes: Probes): Promi
   if (proxy !== undefined) headers.push(['Proxy-Authorization', basic(proxy)])
   const query = await readSource(options['query-file'], undefined, probes)
   if (query?.ok === false) return query
-  if (query !== undefined && !/^[\x21-\x7e]+$/.test(query.value))
-    return failure('malformed', 'the query is empty, or it contains characters that need percent-encoding')
+  if (query !== undefined && !printable.test(query.value))
+    return failure(
+      'malformed',
+      `the query is empty, or it contains characters that need percent-encoding${addPastedCause(query.value, printable)}`,
+    )
   return success({ headers, query: query?.value.replace(/^\?/, ''), tls: tls.value })
 }
 
@@ -80,14 +84,20 @@ async function readAuthorization(options: HttpGiven, probes: Probes): Promise<Ou
   if (basicSource !== undefined) {
     if (!basicSource.ok) return basicSource
     if (basicSource.value.includes(':')) return success(basic(basicSource.value))
-    return failure('malformed', 'the credentials for basic authentication must be USER:PASSWORD')
+    return failure(
+      'malformed',
+      `the credentials for basic authentication must be USER:PASSWORD${addPastedCause(basicSource.value, /:/)}`,
+    )
   }
   const token = await readSource(options['bearer-file'], options['bearer-env'], probes)
   if (token === undefined) return success(undefined)
   if (!token.ok) return token
   const bare = token.value.replace(/^(?:Authorization: *)?Bearer +/i, '')
-  if (/^[\x21-\x7e]+$/.test(bare)) return success(`Bearer ${bare}`)
-  return failure('malformed', 'the bearer token is empty, or it contains spaces or control characters')
+  if (printable.test(bare)) return success(`Bearer ${bare}`)
+  return failure(
+    'malformed',
+    `the bearer token is empty, or it contains spaces or control characters${addPastedCause(bare, /^[ -~]+$/)}`,
+  )
 }
 
 /** The secret in a file or in an environment variable; undefined if neither option is given. */
