@@ -14,6 +14,23 @@ export const configId: Kind<string> = {
   parse: value => (/^[^\s\0]{1,255}$/.test(value) ? value : undefined),
 }
 
+export const keepalivedVersion: Kind<string> = {
+  placeholder: 'VERSION',
+  expected: 'a version of keepalived such as 2.3.3',
+  example: '2.3.3',
+  // Also as keepalived, rpm and dpkg print it: v2.1.5, 2.1.5-9.el8, 1:2.2.7-1+b2.
+  parse: value => /^(?:v|\d:)?(\d{1,3}\.\d{1,3}(?:\.\d{1,3})?)(?:-[\w.+~]+)?$/.exec(value)?.[1],
+}
+
+/** The runtime applies this option to each keepalived.conf that the check reads. */
+export function keepalivedVersionOption(section: string): Single<string> {
+  return single(keepalivedVersion, {
+    help: 'Read keepalived.conf as this version of keepalived does. Default: the installed one, or for a copy the newest.',
+    section,
+    since: '0.14.0',
+  })
+}
+
 const aboutId = 'The id that selects lines with @ID, as with keepalived -i.'
 const hostId = "this host's name up to the first dot"
 
@@ -34,15 +51,17 @@ export function configOptionsFor(section: string, help: string) {
   return {
     config: single(configFile, { help, section }),
     'config-id': single(configId, { help: `${aboutId} Default: ${hostId}.`, section }),
+    'keepalived-version': keepalivedVersionOption(section),
   } as const
 }
 
 export function checkConfigId(options: {
   readonly config: string | undefined
   readonly 'config-id': string | undefined
+  readonly 'keepalived-version': string | undefined
 }): string | undefined {
-  if (options['config-id'] === undefined || options.config !== undefined) return undefined
-  return '--config-id requires --config FILE'
+  const given = (['config-id', 'keepalived-version'] as const).find(name => options[name] !== undefined)
+  return given === undefined || options.config !== undefined ? undefined : `--${given} requires --config FILE`
 }
 
 export const leaderScriptOption = many(text('NAME', 'chk_leader'), {

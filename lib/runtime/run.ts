@@ -10,6 +10,7 @@ import { renderJson, renderLine, renderText } from '../core/render.ts'
 import { findRuleId, type Rules } from '../core/rule.ts'
 import { exitCodes } from '../core/state.ts'
 import { quote, shorten } from '../core/text.ts'
+import { assumedVersionNote, assumesVersion } from '../parsers/keepalived/version.ts'
 import { remaining } from '../probe/deadline.ts'
 import { waitForClosing } from '../probe/net/closing.ts'
 import { isStarved, overload } from '../probe/overload.ts'
@@ -309,8 +310,16 @@ export async function examine(call: Call, signal: Signal, surroundings: Surround
     })
   const gaps: Gap[] = []
   let { whyNoDoor } = probes
+  let isVersionAssumed = false
+  const watched: Probes = watch?.probes ?? probes
   const noting: Probes = {
-    ...(watch?.probes ?? probes),
+    ...watched,
+    async configFiles(path, id, own, reader, ...rest) {
+      const given = values['keepalived-version'] as string | undefined
+      const files = await watched.configFiles(path, id, own, given ?? reader, ...rest)
+      isVersionAssumed ||= 'keepalived-version' in mode.options && files.ok && assumesVersion(files.value)
+      return files
+    },
     noteGap: gap => void gaps.push(gap),
     noteDistrust: problem => {
       whyNoDoor ??= problem
@@ -337,6 +346,7 @@ export async function examine(call: Call, signal: Signal, surroundings: Surround
   if (signal.aborted) finding = reportNoResult(call, `was stopped before it finished`, isStarved(deadline))
   // The caller may give up at the time limit, so the result must be out a second before.
   if (exit) await waitForClosing(signal.aborted ? 0 : remaining(deadline) - 1_000)
+  if (isVersionAssumed) finding = { ...finding, notes: [...(finding.notes ?? []), assumedVersionNote] }
   finding = applyStates(call, finding)
   if (whyNoDoor === undefined) return { finding, facts }
   const { addDoorFailure } = await import('./door/result.ts')

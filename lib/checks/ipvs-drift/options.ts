@@ -7,7 +7,14 @@ import { familyIdle, type Given } from '../../runtime/cli/common.ts'
 import type { Idle } from '../../runtime/cli/idle.ts'
 import { flag, type Kind, many, single, withDefault } from '../../runtime/cli/option.ts'
 import { address, file, percentRange, range } from '../../runtime/cli/option-types.ts'
-import { configDefault, configFile, configIdOption, noKeepalivedOption, pidFile } from '../config-options.ts'
+import {
+  configDefault,
+  configFile,
+  configIdOption,
+  keepalivedVersionOption,
+  noKeepalivedOption,
+  pidFile,
+} from '../config-options.ts'
 
 /** Selects the virtual servers of an address, of an address and a port, of a network, or of a firewall mark. */
 export type ServiceFilter =
@@ -79,6 +86,7 @@ export const driftOptions = {
     main: true,
   }),
   'config-id': configIdOption('Configuration', 'i'),
+  'keepalived-version': keepalivedVersionOption('Configuration'),
   'no-keepalived': noKeepalivedOption('Configuration'),
   'table-only': flag({
     help: 'Compare with no file: each virtual server of the table needs a usable real server. Default if no file has a virtual server.',
@@ -182,7 +190,7 @@ export type DriftOptions = Given<typeof driftOptions>
 export const driftIdle: readonly Idle<DriftOptions>[] = [
   familyIdle,
   {
-    options: ['config-id', 'no-keepalived', 'no-health-checks', 'run-scripts'],
+    options: ['config-id', 'keepalived-version', 'no-keepalived', 'no-health-checks', 'run-scripts'],
     when: 'with --table-only',
     applies: options => options['table-only'],
   },

@@ -9,7 +9,7 @@ import { compareWithBackup } from './backup/gather.ts'
 import type { ConfigFacts } from './facts.ts'
 import { toReading } from './file/gather/remarks.ts'
 import { allowForUnknownFiles } from './file/gather/unknown-files.ts'
-import { noteUnknownVersion } from './file/gather/version.ts'
+import { findFailingVersion, noteUnknownVersion } from './file/gather/version.ts'
 import { type FilePlace, keepCertain } from './host/gather/files.ts'
 import { lintHost } from './host/gather/gather.ts'
 import { runTest } from './keepalived-test/gather.ts'
@@ -45,7 +45,7 @@ export async function gatherConfig(
   const found = config.readable ? await lint(place) : []
   const ofHost = isDraft && found.length > 0 ? keepCertain(found, await lint('host'), probes) : found
   const tested = { path, copy: options.copy, isContained: place !== 'host' }
-  const reading = toReading(config, ofHost)
+  const reading = { ...toReading(config, ofHost), failingVersion: findFailingVersion(config, options.copy) }
   // The weight of such a script need not move the VIPs either.
   const stoppers: string[] = reading.remarks.flatMap(({ rule, values, about }) =>
     rule === 'script-stops-keepalived' && values?.movesVips !== 'no' ? (about?.trackers ?? []) : [],

@@ -43,11 +43,13 @@ export function judgeConfig(facts: ConfigFacts, options: ConfigGiven): Finding {
 
 /** `keepalived.conf is correct: 1 VRRP instance, 1 virtual server with 2 real servers`. */
 function describe(path: string, reading: ConfigReading, findings: readonly Finding[]): string {
-  const { instances, virtualServers, realServers } = reading
+  const { instances, virtualServers, realServers, failingVersion } = reading
   const servers = count(virtualServers, 'virtual server')
   const content = `${count(instances, 'VRRP instance')}, ${servers}${virtualServers === 0 ? '' : ` with ${count(realServers, 'real server')}`}`
   const isCorrect = reading.isVersionUnknown !== true && findings.every(each => each.state === 'OK')
-  return `${path} ${isCorrect ? 'is correct' : 'was read'}: ${content}`
+  const limit =
+    failingVersion === undefined ? '' : ` for some versions of keepalived, but not for ${failingVersion}`
+  return `${path} ${isCorrect ? `is correct${limit}` : 'was read'}: ${content}`
 }
 
 function metricsOf(reading: ConfigReading, findings: readonly Finding[]): Metric[] {

@@ -3,7 +3,7 @@ import { newestVersion } from '../../parsers/keepalived/version.ts'
 import type { Given } from '../../runtime/cli/common.ts'
 import { flag, type Kind, many, single } from '../../runtime/cli/option.ts'
 import { file, text, whyRangeNeverTriggers } from '../../runtime/cli/option-types.ts'
-import { configDefault, configFile, configId, configIdOption } from '../config-options.ts'
+import { configDefault, configFile, configId, configIdOption, keepalivedVersion } from '../config-options.ts'
 
 const peerFile: Kind<string> = { ...file, example: '/var/backups/lvs2/keepalived.conf' }
 const backupPath: Kind<string> = {
@@ -11,14 +11,6 @@ const backupPath: Kind<string> = {
   placeholder: 'FILE|DIR',
   expected: 'a file name or a folder',
   example: '/var/backups/keepalived.conf',
-}
-
-const version: Kind<string> = {
-  placeholder: 'VERSION',
-  expected: 'a version of keepalived such as 2.3.3',
-  example: '2.3.3',
-  // Also as keepalived, rpm and dpkg print it: v2.1.5, 2.1.5-9.el8, 1:2.2.7-1+b2.
-  parse: value => /^(?:v|\d:)?(\d{1,3}\.\d{1,3}(?:\.\d{1,3})?)(?:-[\w.+~]+)?$/.exec(value)?.[1],
 }
 
 /** A range of ages, in the unit that it was given in. */
@@ -56,7 +48,7 @@ export const configOptions = {
     main: true,
   }),
   'config-id': configIdOption('Configuration', 'i'),
-  'keepalived-version': single(version, {
+  'keepalived-version': single(keepalivedVersion, {
     help: `Version of keepalived that will read the file. Default: the running or installed one. Without keepalived or with --copy: ${newestVersion}.`,
     section: 'Configuration',
     main: true,

@@ -5,7 +5,13 @@ import { chosenFamily, families, type Given } from '../../runtime/cli/common.ts'
 import type { Idle } from '../../runtime/cli/idle.ts'
 import { type Kind, many, single, withDefault } from '../../runtime/cli/option.ts'
 import { address, integer, interfaceName } from '../../runtime/cli/option-types.ts'
-import { checkConfigId, configFile, configIdOption, noKeepalivedOption } from '../config-options.ts'
+import {
+  checkConfigId,
+  configFile,
+  configIdOption,
+  keepalivedVersionOption,
+  noKeepalivedOption,
+} from '../config-options.ts'
 import { planRound, usualCount } from './plan.ts'
 
 /** A host with its MAC, or with an address in this network that leads to its MAC. */
@@ -62,6 +68,7 @@ export const conflictOptions = {
     section: 'Target',
   }),
   'config-id': configIdOption('Target'),
+  'keepalived-version': keepalivedVersionOption('Target'),
   'no-keepalived': {
     ...noKeepalivedOption('Target'),
     help: 'This director has no keepalived: check the VIPs of its IPVS table.',

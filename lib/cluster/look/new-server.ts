@@ -44,7 +44,13 @@ async function askBySsh(
   const loaded = await checks[check]?.()
   if (loaded === undefined) throw new RangeError(`unknown check ${check}`)
   // A copy of keepalived.conf on that host does not have the new services yet.
-  const { config: _, 'config-id': _id, gateway, ...general } = dropSwitchedOff(site.options[check])
+  const {
+    config: _,
+    'config-id': _id,
+    'keepalived-version': _version,
+    gateway,
+    ...general
+  } = dropSwitchedOff(site.options[check])
   const lines: string[][] = calls.map(own => {
     const named: Call['options'] = own.method === 'NAT' && gateway !== undefined ? { gateway } : {}
     const call: Call = withFirewall({ check, options: { ...general, ...own, ...named } }, site)

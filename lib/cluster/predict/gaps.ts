@@ -5,6 +5,7 @@ import type { Gap } from '../../core/gap.ts'
 import { storeGap } from '../../core/gap.ts'
 import { groupAlike } from '../../core/group-alike.ts'
 import { joinWords } from '../../core/text.ts'
+import { newestVersion, unknownVersion } from '../../parsers/keepalived/version.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { describeProblem } from '../model/names.ts'
 import { hostsOf, type Problem } from '../model/problem.ts'
@@ -16,8 +17,12 @@ import { findCause, fitToHost, makeGap } from './words.ts'
 const known = new WeakMap<Cluster['problems'], readonly Gap[]>()
 
 export function listGeneralGaps(cluster: Cluster): readonly Gap[] {
-  if (cluster.isFilesOnly)
-    return [makeGap('the hosts', 'the prediction assumes that all of them are healthy')]
+  if (cluster.isFilesOnly) {
+    const hosts: Gap = makeGap('the hosts', 'the prediction assumes that all of them are healthy')
+    const isAssumed = cluster.directors.some(({ model }) => model?.global.version === unknownVersion)
+    const reason = `the prediction assumes ${newestVersion}, unless you use --keepalived-version VERSION`
+    return isAssumed ? [hosts, makeGap('other versions of keepalived', reason)] : [hosts]
+  }
   return known.getOrInsertComputed(cluster.problems, () => [...findGaps(cluster)])
 }
 

@@ -5,7 +5,7 @@ import { listAgentUsers } from '../../cluster/site/plan/agent-system.ts'
 import type { Advice, Plan } from '../../cluster/site/plan/plan.ts'
 import { parseAddress } from '../../core/address.ts'
 import { clean, joinWords, quote } from '../../core/text.ts'
-import { unknownVersion } from '../../parsers/keepalived/version.ts'
+import { newestVersion, unknownVersion } from '../../parsers/keepalived/version.ts'
 import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
 import { readRoute } from '../../probe/host/iproute.ts'
 import { resolve } from '../../probe/net/resolve.ts'
@@ -30,6 +30,8 @@ interface Planned {
   readonly copies: readonly Copy[]
 }
 
+const assumedVersion = `\nThe copies were read as keepalived ${newestVersion} reads them. To test another version: check_keepalived_config --copy FILE --keepalived-version VERSION\n`
+
 export async function renderAdvice(planned: Planned, probes: Probes, deadline: Deadline): Promise<string> {
   const { format, plan, site, siteFile, copies } = planned
   return (
@@ -37,7 +39,8 @@ export async function renderAdvice(planned: Planned, probes: Probes, deadline: D
     renderMissingLines(await findMissingLines(planned, probes, deadline), site, siteFile) +
     (format === 'sudoers' ? describeSudoUsers(plan, site) : '') +
     (await describeUnseenIncludes(copies, probes, deadline)) +
-    describeUnreadLines(copies)
+    describeUnreadLines(copies) +
+    (planned.sources.some(({ copy, description }) => copy && !description) ? assumedVersion : '')
   )
 }
 

@@ -1,3 +1,5 @@
+import type { ConfigFiles } from './sources.ts'
+
 /** The oldest and the newest release that our tables know. They stand in for all older and newer ones. */
 export const oldestVersion = '2.0.19'
 export const newestVersion = '2.4.3'
@@ -158,4 +160,13 @@ function rankOf(version: string): number {
     if (ranks.size < 1_000) ranks.set(version, rank)
   }
   return rank
+}
+
+/** For the output of each check and command that has read a file without knowing its version. */
+export const assumedVersionNote = `the version of keepalived is unknown, so ${newestVersion} is assumed: for another one, use --keepalived-version VERSION`
+
+/** True for a copy, and on a host without keepalived. A rules file of ipvsadm has neither blocks nor includes. */
+export function assumesVersion({ version, isVersionUnreadable, sources }: ConfigFiles): boolean {
+  const isOfKeepalived = sources.includes.size > 0 || sources.main.some(({ text }) => text.includes('{'))
+  return version === unknownVersion && !isVersionUnreadable && isOfKeepalived
 }

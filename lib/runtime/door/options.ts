@@ -18,6 +18,7 @@ const common: readonly string[] = [
   'verbose',
   'version',
   'config-id',
+  'keepalived-version',
   'no-keepalived',
 ]
 const limits = (...kinds: readonly string[]): string[] =>
@@ -50,7 +51,7 @@ const harmless: Readonly<Record<AgentCheck, readonly string[]>> = {
     ...limits('up-', 'connections-', 'server-connections-'),
     ...limits(''),
   ],
-  check_keepalived_config: ['keepalived-version', 'copy', 'backup-age', 'peer-id'],
+  check_keepalived_config: ['copy', 'backup-age', 'peer-id'],
   check_vip_conflict: ['interface', 'owner', 'count'],
   check_lvs_realserver: [
     'vip',

@@ -19,6 +19,8 @@ export interface ConfigReading {
   readonly conditions: Readonly<Record<string, boolean>>
   /** The check does not know the version of keepalived, so it cannot call the file correct. */
   readonly isVersionUnknown?: true
+  /** The check has assumed a version, and the file has a problem with this other one. */
+  readonly failingVersion?: string | undefined
   readonly files: number
   /** Lines that are not comments. */
   readonly lines: number

@@ -136,7 +136,14 @@ function planRequest(call: Call, { vip, port }: VipEndpoint, address: string): D
 /** The same request at another address. A standby is idle and cold, so its time does not count. */
 function redirect(call: Call, vip: string, address: string): Call {
   const { warning: _w, critical: _c, realserver: _r, config: _f, 'config-id': _i, ...kept } = call.options
-  const { 'on-directors': _o, 'use-ipv4': _4, 'use-ipv6': _6, hostname = vip, ...options } = kept
+  const {
+    'keepalived-version': _k,
+    'on-directors': _o,
+    'use-ipv4': _4,
+    'use-ipv6': _6,
+    hostname = vip,
+    ...options
+  } = kept
   const usesTls = options.ssl !== undefined || options.certificate !== undefined
   const place: Call['options'] =
     call.mode === 'tcp' || isQuestion(call)

@@ -36,7 +36,8 @@ export function conceal<Found extends Diagnostic<string, Phrase>>(diagnostic: Fo
     hiddenWords.add(word)
     // The keyword of `auth_pas=SECRET` stays visible.
     const [start = '', name = ''] = /^([\w.-]+)[:=]/.exec(word) ?? []
-    const isPublic: boolean = pieces.length > 0 && !name.match(piece)?.some(isSecret) && looksLikeKeyword(name)
+    const isPublic: boolean =
+      pieces.length > 0 && !name.match(piece)?.some(isSecret) && looksLikeKeyword(name)
     return isPublic ? start + hidden : hidden
   }
   const hideOdd = (sentence: string) =>

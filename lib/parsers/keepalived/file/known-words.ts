@@ -10,7 +10,11 @@ let keywords: ReadonlyMap<string, string> | undefined
  * beginning of a line may be a password.
  */
 export function guessKeyword(written: string, typos?: number): string | undefined {
-  keywords ??= new Map(indexKeywords(rootKeywords).keys().map(each => [each.toLowerCase(), each]))
+  keywords ??= new Map(
+    indexKeywords(rootKeywords)
+      .keys()
+      .map(each => [each.toLowerCase(), each]),
+  )
   const word: string = withoutAccents(written)
   const plain: string = word.toLowerCase().replace(/[-.]/g, '_')
   const isUsual: boolean = /^(?:[a-z_]+|[A-Z_]+)$/.test(word)

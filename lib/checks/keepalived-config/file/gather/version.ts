@@ -1,6 +1,9 @@
 import { fix, look } from '../../../../core/action.ts'
+import { readFiles } from '../../../../parsers/keepalived/read-config.ts'
 import type { ConfigFiles } from '../../../../parsers/keepalived/sources.ts'
 import {
+  assumesVersion,
+  changes,
   isKnown,
   isNewer,
   newestVersion,
@@ -9,6 +12,8 @@ import {
 } from '../../../../parsers/keepalived/version.ts'
 import { type Noting, noteGap } from '../../../../probe/gaps.ts'
 import { failure } from '../../../../probe/outcome.ts'
+import { stateOf } from '../../rules.ts'
+import { allowForUnknownFiles, type CheckedConfig } from './unknown-files.ts'
 
 /** Only this check reports a version that it does not know, so `lvs-checks status` shows it once. */
 export function noteUnknownVersion(files: ConfigFiles, isContained: boolean, probes: Noting): void {
@@ -32,4 +37,27 @@ export function noteUnknownVersion(files: ConfigFiles, isContained: boolean, pro
 /** A copy, and a host without keepalived, have no version that could be unknown. */
 export function isVersionUnknown({ version, isVersionUnreadable }: ConfigFiles): boolean {
   return version === unknownVersion ? isVersionUnreadable === true : !isKnown(version)
+}
+
+/** Each version costs one more pass through the files. */
+const maxLines = 2_000
+
+/**
+ * For a file without problems and without a known version: the newest version in which it has a problem. Only the versions
+ * that change how keepalived reads a file are tried, and the oldest one, which has the fewest keywords.
+ */
+export function findFailingVersion(
+  { files, read, diagnostics }: CheckedConfig,
+  isCopy: boolean,
+): string | undefined {
+  const hasProblem = (all: CheckedConfig['diagnostics']): boolean =>
+    all.some(({ rule }) => !['OK', 'advice'].includes(stateOf(rule)))
+  if (!assumesVersion(files) || read.parsed.lines > maxLines || hasProblem(diagnostics)) return undefined
+  const { sources, configId } = files
+  return [...new Set([oldestVersion, ...Object.values(changes).map(({ since }) => since)])].findLast(
+    version =>
+      hasProblem(
+        allowForUnknownFiles(readFiles({ sources, configId, version, diagnostics: [] }), isCopy).diagnostics,
+      ),
+  )
 }
