@@ -19,6 +19,7 @@ import { memoryLabel } from '../../../lib/cluster/wire/memory.ts'
 import { admitOlder } from '../../../lib/cluster/wire/older-text.ts'
 import { findRights } from '../../../lib/commands/door/fixed-commands.ts'
 import { parseRequest } from '../../../lib/commands/door/reader.ts'
+import { listPastedLines } from '../../../lib/core/lookalike.ts'
 import { decodeSavedText } from '../../../lib/core/saved-text.ts'
 import { admitCommand, admitMessage, admitStatus, admitUrl } from '../../../lib/parsers/foreign/admit.ts'
 import { nameError } from '../../../lib/parsers/foreign/errors.ts'
@@ -216,6 +217,7 @@ const savedFile: Target = {
   run(input) {
     const bytes = Buffer.from(input, 'latin1')
     findSecret(bytes, 'secret')
+    listPastedLines(bytes.toString())
     parseTable(removePasted(decodeSavedText(bytes)))
   },
 }

@@ -35,7 +35,7 @@ export function conceal<Found extends Diagnostic<string, Phrase>>(diagnostic: Fo
     if (pieces.length === 0 && !lines.secrets.some(each => word.includes(each))) return word
     hiddenWords.add(word)
     // The keyword of `auth_pas=SECRET` stays visible.
-    const [start = '', name = ''] = /^([\w.-]+)[:=]/.exec(word) ?? []
+    const [start = '', name = ''] = /^([\w.-]+)[:=\s\uff1a\uff1d]/.exec(word) ?? []
     const isPublic: boolean =
       pieces.length > 0 && !name.match(piece)?.some(isSecret) && looksLikeKeyword(name)
     return isPublic ? start + hidden : hidden
@@ -99,5 +99,9 @@ const piecesOfLines = new WeakMap<object, ReadonlySet<string>>()
 
 function listSecretPieces(line: Line): ReadonlySet<string> {
   const list = (texts: readonly string[]) => new Set(texts.flatMap(text => clean(text).match(piece) ?? []))
-  return piecesOfLines.getOrInsertComputed(line, () => list(line.secrets).difference(list(line.others)))
+  return piecesOfLines.getOrInsertComputed(line, () =>
+    list(line.secrets)
+      .difference(list(line.others))
+      .union(list([line.inKeyword])),
+  )
 }

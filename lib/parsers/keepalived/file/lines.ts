@@ -15,6 +15,8 @@ export interface Line {
   readonly secrets: readonly string[]
   /** All its other parts. */
   readonly others: readonly string[]
+  /** The part of an unknown keyword that may be secret, as in `key=SECRET`. */
+  readonly inKeyword: string
 }
 
 /** Finds the lines that marks point to, and knows the secrets that must not be shown. */
@@ -80,6 +82,10 @@ export function createLines(
       secret,
       secrets: parts.map(([own = '']) => own),
       others: others.map(([, rest = '']) => rest),
+      inKeyword:
+        foreign && /[^ \t]/.test(text.charAt(foreign.start - 1))
+          ? decodeBytes(split(text, foreign)[0] ?? '')
+          : '',
     }
   })
   const known = [...new Set(secrets)].filter(({ length }) => length >= 4).slice(0, secretLimit)
@@ -99,8 +105,15 @@ const longest = 4096
 
 /** The secret of a line, and the rest. */
 function split(text: string, secret: Stretch | undefined): string[] {
-  const parts =
-    secret === undefined ? ['', text] : [text.slice(secret.start, secret.end), maskSecrets(text, secret)]
+  if (secret === undefined) return ['', text.slice(0, longest)]
+  const own: string = text.slice(secret.start, secret.end)
+  // In `auth_passSECRET`, a sentence quotes the keyword and the secret as one word.
+  const glued: string =
+    text
+      .slice(0, secret.start)
+      .split(/[^\w\x80-\uffff]/)
+      .at(-1) ?? ''
+  const parts = [glued === '' ? own : `${glued}${own.split(' ', 1)} ${own}`, maskSecrets(text, secret)]
   return parts.map(part => part.slice(0, longest))
 }
 

@@ -30,6 +30,10 @@ const beforeSecrets: readonly RegExp[] = [
   /(?<![^ \t{#!])\$\w+[ \t]*=[ \t]*|~LST[ \t]*\([^,()]*,/,
 ]
 
+/** A space that only people read as one, in bytes or decoded. It separates a secret too. */
+const pastedSpace =
+  /\xc2\xa0|\xe2\x80[\x80-\x8a\xaf]|\xe3\x80\x80|(?<![\x80-\xff])\xa0|[\u2000-\u200a\u202f\u3000]/g
+
 /** `notify_up "/bin/x a b" USER GROUP` */
 const account = /^([ \t]*(?:notify|quorum_)\w*[ \t]+"[^"]*")(?:[ \t]+[a-z_][a-z\d_.-]*){1,2}[ \t\r]*$/
 
@@ -39,7 +43,7 @@ const account = /^([ \t]*(?:notify|quorum_)\w*[ \t]+"[^"]*")(?:[ \t]+[a-z_][a-z\
  * @param from the lines before show that a secret begins here at the latest
  */
 export function findSecret(line: string, from = longest): Stretch | undefined {
-  const head = line.slice(0, longest)
+  const head = line.slice(0, longest).replace(pastedSpace, found => ' '.repeat(found.length))
   let start = Math.min(from, line.length)
   for (const pattern of beforeSecrets) {
     const found = pattern.exec(head)
