@@ -58,6 +58,7 @@ test.each([
   ['password=Hunter2', "'password=********'"],
   ['advert-int：Hunter2 # old', "'advert-int：********'"],
   ['key="Hunter2" # old', 'unknown keyword'],
+  ['advrt_int Hunter#2', "'advrt_int'"],
   ['key=Hunter2', "'key=********'"],
   ['notify-master "/bin/login Hunter2"', "'notify-master'"],
   ['notify_master=/bin/login Hunter2', "'notify_master=/bin/login'"],

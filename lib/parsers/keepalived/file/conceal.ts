@@ -99,9 +99,8 @@ const piecesOfLines = new WeakMap<object, ReadonlySet<string>>()
 
 function listSecretPieces(line: Line): ReadonlySet<string> {
   const list = (texts: readonly string[]) => new Set(texts.flatMap(text => clean(text).match(piece) ?? []))
+  const [secret = '', rest = ''] = line.foreign
   return piecesOfLines.getOrInsertComputed(line, () =>
-    list(line.secrets)
-      .difference(list(line.others))
-      .union(list([line.inKeyword])),
+    list(line.secrets).difference(list(line.others)).union(list([secret]).difference(list([rest]))),
   )
 }

@@ -15,8 +15,8 @@ export interface Line {
   readonly secrets: readonly string[]
   /** All its other parts. */
   readonly others: readonly string[]
-  /** The part of an unknown keyword that may be secret, as in `key=SECRET`. */
-  readonly inKeyword: string
+  /** Of a line with an unknown keyword: the part that may be secret, and the rest. No definition makes it public. */
+  readonly foreign: readonly string[]
 }
 
 /** Finds the lines that marks point to, and knows the secrets that must not be shown. */
@@ -82,10 +82,7 @@ export function createLines(
       secret,
       secrets: parts.map(([own = '']) => own),
       others: others.map(([, rest = '']) => rest),
-      inKeyword:
-        foreign && /[^ \t]/.test(text.charAt(foreign.start - 1))
-          ? decodeBytes(split(text, foreign)[0] ?? '')
-          : '',
+      foreign: foreign ? split(text, foreign).map(decodeBytes) : [],
     }
   })
   const known = [...new Set(secrets)].filter(({ length }) => length >= 4).slice(0, secretLimit)
