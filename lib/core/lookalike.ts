@@ -106,11 +106,6 @@ export function toAscii(text: string, only?: Lookalike['kind']): string {
   })
 }
 
-/** `replace it with ':'` */
-export function adviseAscii({ ascii }: Pick<Lookalike, 'ascii'>): string {
-  return ascii === '' ? 'remove it' : `replace it with ${show(ascii)}`
-}
-
 /** `Replace this character with ':'`, as a hint for a message that has named it. */
 export function writeFix({ ascii }: Pick<Lookalike, 'ascii'>): string {
   return ascii === '' ? 'Remove this character' : `Replace this character with ${show(ascii)}`
@@ -122,7 +117,10 @@ export function writeFix({ ascii }: Pick<Lookalike, 'ascii'>): string {
  */
 export function explainLookalike(text: string): string | undefined {
   const first: Lookalike | undefined = findLookalikes(text).next().value
-  return first && `contains ${first.name}: ${adviseAscii(first)}`
+  return (
+    first &&
+    `contains ${first.name}: ${first.ascii === '' ? 'remove it' : `replace it with ${show(first.ascii)}`}`
+  )
 }
 
 /**

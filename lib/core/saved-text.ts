@@ -18,6 +18,3 @@ function decode(bytes: Buffer): string {
   if (/^(?:\xfe\xff|\0[\t-~]\0[\t-~])/.test(start)) return Buffer.from(bytes).swap16().toString('utf16le')
   return bytes.toString()
 }
-
-/** Spaces that come with text from a web page or a word processor, as the content of a character class. */
-export const oddSpaces = '\u00a0\u2000-\u200a\u202f\u3000'

@@ -1,8 +1,7 @@
-import { oddSpaces } from '../../core/saved-text.ts'
+import { toAscii } from '../../core/lookalike.ts'
 
 /** script(1) and the logs of terminals keep the colours of a prompt. */
 const colours = /\x1b\[[\d;]{0,20}m/g
-const odd = new RegExp(`[${oddSpaces}]`, 'g')
 /** `#`, `root@lvs1:~#`, `[admin@lvs1 ~]$` or `lvs1:~ #` */
 const prompt = String.raw`[ \t]{0,20}(?:\[[^\]\n]{1,200}\] ?|[\w.-]{1,64}[@:][^\s#$]{0,200} ?)?[#$]`
 /** Only commands that print the whole table: after a pipe or with `-t`, the rest would seem to be missing. */
@@ -14,9 +13,8 @@ const lastPrompt = new RegExp(`^${prompt}$`)
 
 /** Removes what a copy from a terminal or a web page adds to a table. The numbers of the lines stay. */
 export function removePasted(text: string): string {
-  const table: string = text
+  const table: string = toAscii(text, 'space')
     .replace(colours, '')
-    .replace(odd, ' ')
     .replace(firstPrompt, found => found.replace(/[^\n]/g, ''))
   const content: string = table.trimEnd()
   const last: number = content.lastIndexOf('\n') + 1

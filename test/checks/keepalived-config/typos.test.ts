@@ -31,6 +31,8 @@ test.each([
   'state=MASTER',
   'Sate MASTER',
   'no-preempt',
+  'nopreempt;',
+  'garpMasterRefreshRepeat 1',
 ])('shows %j, as keepalived -t does', async line => {
   const output: string = await check(line, '-v')
   expect(output).toContain(`unknown keyword '${line.split(' ')[0]}'`)

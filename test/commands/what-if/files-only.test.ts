@@ -206,7 +206,7 @@ describe('what-if --files-only', () => {
           services: [{ key: 'TCP 192.0.2.10:80', after: servers }],
         },
       ],
-      unseen: [{ subject: 'the hosts' }],
+      unseen: [{ subject: 'the hosts' }, { subject: 'other versions of keepalived' }],
     })
   })
 

@@ -101,6 +101,8 @@ function listSecretPieces(line: Line): ReadonlySet<string> {
   const list = (texts: readonly string[]) => new Set(texts.flatMap(text => clean(text).match(piece) ?? []))
   const [secret = '', rest = ''] = line.foreign
   return piecesOfLines.getOrInsertComputed(line, () =>
-    list(line.secrets).difference(list(line.others)).union(list([secret]).difference(list([rest]))),
+    list(line.secrets)
+      .difference(list(line.others))
+      .union(list([secret]).difference(list([rest]))),
   )
 }

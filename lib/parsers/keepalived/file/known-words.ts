@@ -2,7 +2,7 @@ import { nearest } from '../../../core/nearest.ts'
 import { indexKeywords } from '../keyword.ts'
 import { rootKeywords } from '../keywords/root.ts'
 
-/** The keywords, by their spelling in lower case. */
+/** The keywords, by their normal form. */
 let keywords: ReadonlyMap<string, string> | undefined
 
 /**
@@ -13,10 +13,10 @@ export function guessKeyword(written: string, typos?: number): string | undefine
   keywords ??= new Map(
     indexKeywords(rootKeywords)
       .keys()
-      .map(each => [each.toLowerCase(), each]),
+      .map(each => [normalize(each), each]),
   )
   const word: string = withoutAccents(written)
-  const plain: string = word.toLowerCase().replace(/[-.]/g, '_')
+  const plain: string = normalize(word)
   const isUsual: boolean = /^(?:[a-z_]+|[A-Z_]+)$/.test(word)
   if (!isUsual && !plain.includes('_')) return undefined
   if (keywords.has(plain) || !/^[a-z_]{3,40}$/.test(plain)) return keywords.get(plain)
@@ -25,6 +25,11 @@ export function guessKeyword(written: string, typos?: number): string | undefine
   )
   // Passwords have capitals and hyphens too, so such a word must be closer.
   return keywords.get(nearest(plain, similar, typos ?? (isUsual ? undefined : 2)) ?? '')
+}
+
+/** `lb_kind` for `LB-KIND` and `lbKind`. */
+function normalize(word: string): string {
+  return word.replace(/[-.]|(?<=[a-z])(?=[A-Z])/g, '_').toLowerCase()
 }
 
 export function looksLikeKeyword(written: string, typos?: number): boolean {

@@ -23,8 +23,8 @@ export interface Pasted extends Lookalike {
   readonly rule: (typeof ruleOfKind)[Lookalike['kind']] | undefined
 }
 
-/** Bytes. keepalived reads a quarter of this as one line. */
-const maxLength = 4096
+/** Bytes. Another rule reports a longer line. */
+const maxLength = 1024
 const maxPerLine = 100
 /** Each problem is compared with each of these lines. */
 const maxSuspects = 1_000

@@ -32,8 +32,8 @@ const plainValue =
 const keywordForm =
   /^(?:[a-z]+(?:_[a-z\d]+)*|[A-Z]+(?:_[A-Z]+)+|[A-Za-z]{0,20}[\x80-\xff][A-Za-z\x80-\xff]{0,40}|@\w+)$/
 
-/** A keyword before its value, with `:`, `=` or a pasted character between them. */
-const gluedKeyword = /^([\w.-]+)[:=\x80-\xff]+/
+/** A keyword before its value, with punctuation or a pasted character between them. */
+const gluedKeyword = /^([\w.-]+)(?:[:=;,\x80-\xff]+|$)/
 
 /** A line with an unknown keyword may come from anywhere. Only a word like a keyword and plain values are shown. */
 export function findForeignPart(line: string, { column, length }: Mark): Stretch | undefined {
@@ -49,7 +49,8 @@ export function findForeignPart(line: string, { column, length }: Mark): Stretch
     looksLikeKeyword(keyword.replace(/[\x80-\xff]+\d{0,3}/g, '').toLowerCase()) ||
     isGluedSetting(keyword)
   const [glued = '', name = ''] = gluedKeyword.exec(keyword) ?? []
-  if (!isShown && !looksLikeKeyword(name.toLowerCase())) return findSecret(line, column - 1)
+  if (!isShown && ![name, name.toLowerCase()].some(each => looksLikeKeyword(each)))
+    return findSecret(line, column - 1)
   const start: number = isShown ? end : column - 1 + glued.length
   const words = line.slice(start, 2_048).matchAll(/[^ \t\r]+/g)
   const first = words.find(([word]) => !plainValue.test(word))

@@ -70,7 +70,7 @@ export const fileRules = {
   'typographic-character': {
     state: 'WARNING',
     basis: 'lint',
-    when: 'a line contains a curly quote or a long dash outside of comments and quotes',
+    when: 'a line contains a typographic quote or dash outside of comments and quotes, or a full-width character in an interface, a virtualhost or a path',
     silence: takenForLetter,
   },
   'long-line': {

@@ -51,7 +51,7 @@ describe('credentials that cannot be read: UNKNOWN, and no request is sent', () 
     [['--auth-env', 'VIP_WRONG'], /USER:PASSWORD/],
     [['--bearer-file', folder.write('empty', '')], /'.*empty' is empty/],
     [['--auth-file', folder.write('latin1', Buffer.from('monitor:gr\u00fcn', 'latin1'))], /is not UTF-8/],
-    [['--auth-file', folder.write('quoted', '\u201cmonitor:s3cret\u201d')], /is in quotes/],
+    [['--auth-file', folder.write('quoted', '\u201cmonitor:s3cret\u201d')], /is in (?:typographic )?quotes/],
     [['--bearer-file', folder.write('two', 'a b\n')], /bearer token/],
     [['--auth-file', folder.path], /'.*' is not a regular file/],
     [['-S', '--ca-cert', basicFile], /'.*basic' is not a PEM file/],
