@@ -20,6 +20,9 @@ export const agreedKeywords: readonly string[] = [
   ...['v3_checksum_as_v2', 'old_unicast_checksum', 'vrrp_strict', 'strict_mode'],
 ]
 
+/** keepalived reads no more of a line. */
+const maxLineBytes = 1_024
+
 /** The fixes of these rules change the adverts, whichever line they point to. */
 const changing: readonly ConfigRuleId[] = ['no-vip', 'unicast-conflict', 'hmac-key-missing']
 
@@ -39,7 +42,7 @@ export function addRollout(
 ): ConfigDiagnostic[] {
   const findNestings = indexNestings(configs, diagnostics.flatMap(listPlaces), 1)
   const isAgreed = (mark: Mark, rule: ConfigRuleId): boolean => {
-    const text = toAscii(decodeBytes(lines.find(mark)?.text ?? '')).toLowerCase()
+    const text = toAscii(decodeBytes(lines.find(mark)?.text.slice(0, maxLineBytes) ?? '')).toLowerCase()
     const [, word = ''] = /^\s*(?:@\S+\s+)?(\$\w+\s*=|[\w-]*)/.exec(text) ?? []
     const meant = rule.startsWith('unknown-') ? nearest(word, agreedKeywords) : word
     const keywords = findNestings(mark).flatMap(nesting => nesting.map(({ keyword }) => keyword))
