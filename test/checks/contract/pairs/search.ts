@@ -27,8 +27,16 @@ export interface Scene {
   readonly skipped?: Readonly<Record<string, readonly string[]>>
 }
 
-/** They end the call, or stand for other options. The deadline belongs to the runtime. No world has a database or a proxy. All have tests of their own. */
-const outside = ['help', 'version', 'extra-opts', 'timeout', 'leader-script', 'unused-pool']
+/** They end the call, or stand for other options. The runtime applies the deadline and the version of keepalived. No world has a database or a proxy. All have tests of their own. */
+const outside = [
+  'help',
+  'version',
+  'extra-opts',
+  'timeout',
+  'keepalived-version',
+  'leader-script',
+  'unused-pool',
+]
 
 /**
  * Adds each option to each other one. It must change what the check asks or prints, or the check must refuse the call, or
