@@ -43,9 +43,9 @@ export function* readOptions(words: readonly string[], operands: string[]): Gene
     for (let rest: string | undefined = word.slice(1); rest !== undefined; ) {
       const length: number = isLong ? `${rest}=`.indexOf('=') : 1
       const [name, hasValue] = known.get(`-${rest.slice(0, length)}`) ?? []
-      rest = rest.length > length ? rest.slice(length).replace(/^=/, '') : undefined
-      if (name === undefined || (isLong && !hasValue && rest !== undefined))
+      if (name === undefined || (!hasValue && rest[length] === '='))
         throw new OptionError(`unknown option ${quote(word)}`)
+      rest = rest.length > length ? rest.slice(length).replace(/^=/, '') : undefined
       if (!hasValue) yield [name]
       else if (rest === undefined && name === '-p' && (words[at] ?? '-').startsWith('-')) yield [name]
       else {

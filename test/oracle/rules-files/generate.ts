@@ -109,7 +109,7 @@ const wrongValues: string[] = [
   '',
 ]
 const wrongWords: string[] =
-  '--schedular --sched -z -W -weight --ops=1 -g= -gm ops pe - -- \\ ; ipvsadm # #web'.split(' ')
+  '--schedular --sched -z -W -weight --ops=1 -g= -g=m -gm ops pe - -- \\ ; ipvsadm # #web'.split(' ')
 const otherLines: string[] = [
   '',
   '  ',

@@ -59,6 +59,14 @@ test.each([
   expect(file.virtualServers[0]?.realServers.at(-1)?.address).toBe('192.0.2.22')
 })
 
+test.each(['-g=', '-g=m', '--ops=1', '--wieght 1', '-w'])(
+  'ipvsadm only skips a line with %s',
+  async option => {
+    const { problems } = await read(`-A -f 1\n-a -f 1 -r 192.0.2.21 -i ${option}\n`)
+    expect(problems).toMatchObject([{ effect: 'skips', line: 2 }])
+  },
+)
+
 test('a message does not show the value of a variable', async () => {
   const { problems } = await read('#!/bin/sh\nexport PASSWORD=s3cret\nipvsadm -A -f 1\n')
   expect(problems).toMatchObject([{ line: 2 }])
