@@ -202,5 +202,5 @@ export function spellAction({ text, command, isAlternative }: Action): string {
 
 /** All actions in one line, as the key `hint` has them in JSON. */
 export function spellHint(hint: Hint = []): string | undefined {
-  return hint.map(spellAction).join('. ') || undefined
+  return hint.map(spellAction).join('. ').replaceAll('?. ', '? ') || undefined
 }

@@ -11,8 +11,8 @@ test('the public surface has each JSON key that status prints for any recording'
   const surface = new Set(linesOf(readFileSync(file, 'utf8')))
   const missing = new Map<string, string>()
   for (const name of findRecordings().filter(readLook))
+    // `sources` has the descriptions. Their schema hides the items of its lists, and they have fixtures of their own.
     for (const line of describeStatusJson(makeStatus(openLook(readLook(name)), 3600)))
-      // `sources` has the descriptions. Their schema hides the items of its lists, and they have fixtures of their own.
       if (!surface.has(line) && !line.includes('facts.sources[].')) missing.set(line, name)
   expect(missing, 'add the recording to withRareKeys in outputs.ts').toEqual(new Map())
 }, 300_000)

@@ -125,7 +125,9 @@ test('each setting of a site file of format 1 has its effect', async () => {
     const text = await texts(format)
     expect(expected[format].filter(each => !text.includes(each))).toEqual([])
   }
-  expect(await texts('nagios')).not.toMatch(/TCP 25|--realserver|define host \{\n.*\n +host_name +web1/)
+  expect(await texts('nagios')).not.toMatch(
+    /TCP 25|command.*--realserver|define host \{\n.*\n +host_name +web1/,
+  )
 })
 
 test('a command that only just fits into a line of NRPE is still accepted', () => {

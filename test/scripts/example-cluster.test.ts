@@ -51,11 +51,11 @@ test('the folders that users include define no host and no service', () => {
 })
 
 test.each([
-  ['nagios/commands.cfg', /(.*)\ndefine command/g],
-  ['icinga2/lvs-commands.conf', /(.*)\nobject CheckCommand/g],
-  ['nrpe/lvs.cfg', /(.*)\n(?=command\[)/g],
-])('each command in %s has a comment of its own', (path, lineBefore) => {
-  const comments: string[] = [...generated(path).matchAll(lineBefore)].map(([, line = '']) => line)
+  ['nagios/commands.cfg', /((?:#.*\n)*)define command/g],
+  ['icinga2/lvs-commands.conf', /((?:\/\/.*\n)*)object CheckCommand/g],
+  ['nrpe/lvs.cfg', /((?:#.*\n)*)^command\[/gm],
+])('each command in %s has a comment of its own', (path, linesBefore) => {
+  const comments: string[] = [...generated(path).matchAll(linesBefore)].map(([, lines = '']) => lines)
   expect(comments.length).toBeGreaterThan(8)
   for (const comment of comments) expect(comment).toMatch(/^(?:#|\/\/) \w/)
   expect(comments).toEqual([...new Set(comments)])

@@ -1,7 +1,7 @@
 import { spellLog } from '../../../balancers/balancers.ts'
 import { fitToDirectors } from '../../../checks/fit-hints.ts'
 import { showSnat } from '../../../checks/kernel/commands.ts'
-import { type Action, daemon, fix, type Hint, look, mergeHints } from '../../../core/action.ts'
+import { type Action, daemon, fix, type Hint, look, mergeHints, spellHint } from '../../../core/action.ts'
 import type { About } from '../../../core/finding.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
 import { shortenKey } from '../../../core/service.ts'
@@ -93,8 +93,7 @@ function fitRollout(hint: Hint, { vips }: About, { faults, directors, isOneHost 
   const isAlone: boolean = !isOneHost && directors.filter(({ keepalived }) => keepalived.or(true)).length < 2
   if (isSplit || isAlone) return [first, ...others]
   if (first.command !== undefined) return hint
-  const text: string = `${first.text.replace(/(?<!\?)$/, '.')} ${second.text}`
-  return [{ ...first, text, isRollout: true }, ...others]
+  return [{ ...first, text: spellHint([first, second]) ?? '', isRollout: true }, ...others]
 }
 
 /** keepalived reads its file and tests its scripts only at a start or a reload. */
