@@ -50,8 +50,8 @@ export function isRulesFile(text: string): boolean {
 }
 
 /** True for a shell script that calls ipvsadm for each rule. */
-export function isScript(text: string): boolean {
-  return text.startsWith('#!') && !/^[ \t]{0,80}-/m.test(text)
+export function isScript(path: string, text: string): boolean {
+  return (text.startsWith('#!') || path.endsWith('.sh')) && !/^[ \t]{0,80}-/m.test(text)
 }
 
 const maxMistakes: number = 10_000

@@ -52,7 +52,7 @@ export async function readRules(
   probes: RulesProbes,
   deadline: Deadline,
 ): Promise<RulesFile> {
-  const byShell: boolean = isScript(text) && !Object.values<string>(rulesFiles).includes(path)
+  const byShell: boolean = isScript(path, text) && !Object.values<string>(rulesFiles).includes(path)
   const schedulers: string[] = [...new Set(live.map(({ scheduler }) => scheduler))]
   const parse = (host: RulesHost): Rules => parseRulesFile(text, { ...host, schedulers }, byShell)
   // The first pass collects the names. Most files have none.

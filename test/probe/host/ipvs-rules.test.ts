@@ -7,10 +7,10 @@ import { within } from '../../support/deadline.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
 
 const readFile: Probes['readFile'] = async () => success(Buffer.from('http 80/tcp\n'))
-const read = (text: string, probes: Partial<Probes> = {}) =>
+const read = (text: string, probes: Partial<Probes> = {}, path = 'rules') =>
   within(10, async deadline => ({
     ...(await readRules(
-      { path: 'rules', text },
+      { path, text },
       [],
       { ...probesThatAnswer(failure('missing', 'absent')), readFile, ...probes },
       deadline,
@@ -71,4 +71,11 @@ test('a message does not show the value of a variable', async () => {
   const { problems } = await read('#!/bin/sh\nexport PASSWORD=s3cret\nipvsadm -A -f 1\n')
   expect(problems).toMatchObject([{ line: 2 }])
   expect(JSON.stringify(problems)).not.toContain('s3cret')
+})
+
+test.each([
+  ['/root/lvs.sh', []],
+  ['/root/lvs.rules', [{ effect: 'stops', line: 1 }]],
+])('without #!, only the name %s tells whether a shell runs the file', async (path, problems) => {
+  expect((await read('/sbin/ipvsadm -A -f 1\n', {}, path)).problems).toMatchObject(problems)
 })

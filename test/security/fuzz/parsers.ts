@@ -229,7 +229,11 @@ const rulesFile: Target = {
   run(input) {
     isRulesFile(input)
     const ports = parseServices(input)
-    parseRulesFile(input, { findHost: () => '192.0.2.1', findPort: name => ports.get(name) }, isScript(input))
+    parseRulesFile(
+      input,
+      { findHost: () => '192.0.2.1', findPort: name => ports.get(name) },
+      isScript('rules', input),
+    )
   },
 }
 
