@@ -172,7 +172,7 @@ mount -t tmpfs run /run; exec keepalived -nl' >/dev/null 2>/run/${number}/output
       check('/etc/keepalived/keepalived.conf'),
       check('/run/11/keepalived.conf'),
     ])
-    expect(inside.stdout).toMatch(/^LVS DIRECTOR UNKNOWN - several keepaliveds run, with \S+ and \S+ \|/)
+    expect(inside.stdout).toMatch(/^LVS DIRECTOR UNKNOWN - several keepaliveds run, with \S+ and \S+$/m)
     expect(second.stdout).toContain('OK - VI_11 MASTER')
   })
 })
