@@ -1,5 +1,6 @@
 /** An agent reports each source that it reads in every run. Otherwise a log that it cannot read would look like a quiet night. */
 import { type Action, look } from '../core/action.ts'
+import { groupAlike } from '../core/group-alike.ts'
 import { shorten } from '../core/text.ts'
 import type { Failure } from '../probe/outcome.ts'
 
@@ -36,8 +37,6 @@ export function reportSource(name: string, problem?: Failure): SourceReport {
 /** Selects the reports that fit into an answer. Those with a problem come first. */
 export function limitSources(all: readonly SourceReport[]): SourceReport[] | undefined {
   const { bad = [], good = [] } = Object.groupBy(all, ({ reason }) => (reason === undefined ? 'good' : 'bad'))
-  const byName = Map.groupBy([...bad, ...good], ({ name }) => name)
-  return all.length === 0
-    ? undefined
-    : [...byName.values()].flatMap(([first]) => first ?? []).slice(0, maxSources)
+  const byName = groupAlike([...bad, ...good], ({ name }) => name)
+  return all.length === 0 ? undefined : byName.map(([first]) => first).slice(0, maxSources)
 }

@@ -36,7 +36,7 @@ function parseIpv4(text: string): number[] | undefined {
 }
 
 /** The eight groups of an IPv6 address, or undefined. */
-function parseIpv6(text: string): number[] | undefined {
+export function parseIpv6(text: string): number[] | undefined {
   const halves = text.split('::')
   if (halves.length > 2) return undefined
   const [head, tail] = halves.map((half, at) => parseGroups(half, at === halves.length - 1))
@@ -63,7 +63,7 @@ function parseGroups(text: string, atEnd: boolean): number[] | undefined {
 }
 
 /** RFC 5952: lower case, no leading zeros, the longest run of two or more zero groups as `::`, v4-mapped dotted. */
-function formatIpv6(groups: readonly number[]): string {
+export function formatIpv6(groups: readonly number[]): string {
   if (groups.slice(0, 5).every(group => group === 0) && groups[5] === 0xffff) {
     const [high = 0, low = 0] = groups.slice(6)
     return `::ffff:${high >> 8}.${high & 255}.${low >> 8}.${low & 255}`

@@ -1,20 +1,12 @@
-import { parseAddress } from './address.ts'
+import { formatIpv6, parseAddress, parseIpv6 } from './address.ts'
 
 /** The bytes of an address; undefined if the text is not an address. Ignores a zone index. */
 export function bytesOf(text: string): number[] | undefined {
   const address = parseAddress(text)
   if (address === undefined) return undefined
   if (address.family === 4) return address.text.split('.').map(Number)
-  const plain = address.text.replace(/%.*/, '').replace(/(?<!\d)\d+\.\d+\.\d+\.\d+$/, tail => {
-    const [a = 0, b = 0, c = 0, d = 0] = tail.split('.').map(Number)
-    return `${(a * 256 + b).toString(16)}:${(c * 256 + d).toString(16)}`
-  })
-  const [head = '', tail] = plain.split('::')
-  const groups = (half: string) => (half === '' ? [] : half.split(':').map(each => Number.parseInt(each, 16)))
-  const first = groups(head)
-  const last = tail === undefined ? [] : groups(tail)
-  const all = [...first, ...Array<number>(8 - first.length - last.length).fill(0), ...last]
-  return all.flatMap(group => [group >> 8, group & 255])
+  const groups = parseIpv6(address.text.replace(/%.*/, '')) ?? []
+  return groups.flatMap(group => [group >> 8, group & 255])
 }
 
 /** Whether an address is in a network. Addresses of different families never are. */
@@ -36,8 +28,6 @@ export function networkOf(address: string, prefix: number): string | undefined {
     return byte & (0xff << (8 - bits)) & 0xff
   })
   if (kept.length === 4) return `${kept.join('.')}/${prefix}`
-  const groups = Array.from({ length: 8 }, (_, at) =>
-    ((kept[2 * at] ?? 0) * 256 + (kept[2 * at + 1] ?? 0)).toString(16),
-  )
-  return `${parseAddress(groups.join(':'))?.text ?? groups.join(':')}/${prefix}`
+  const groups = Array.from({ length: 8 }, (_, at) => (kept[2 * at] ?? 0) * 256 + (kept[2 * at + 1] ?? 0))
+  return `${formatIpv6(groups)}/${prefix}`
 }

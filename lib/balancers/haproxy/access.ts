@@ -1,7 +1,7 @@
 /** What a bind line of haproxy.cfg expects from a client (configuration.txt of HAProxy, chapter 5.1). */
 import { type ListedWebsite, readHostName } from '../proxy/proxy.ts'
 import type { Access } from '../tree.ts'
-import { inherit, type Line, type Section, select } from './sections.ts'
+import { inherit, type Line, listFollowing, type Section, select } from './sections.ts'
 
 /** One line of a crt-list. */
 export interface ListedCertificate {
@@ -10,7 +10,7 @@ export interface ListedCertificate {
 }
 
 export function listCertificateFiles(options: Line): string[] {
-  return options.filter((_, at) => options[at - 1] === 'crt-list')
+  return listFollowing(options, 'crt-list')
 }
 
 /** Its lines look like `/etc/ssl/shop.pem [verify required] shop.example.com !old.example.com`. */

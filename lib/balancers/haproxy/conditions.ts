@@ -1,6 +1,6 @@
 /** The conditions of rules in haproxy.cfg (configuration.txt of HAProxy, chapter 7), as far as they choose a website. */
 import { type Entrance, readHostName } from '../proxy/proxy.ts'
-import { type Line, type Section, select } from './sections.ts'
+import { type Line, listFollowing, type Section, select } from './sections.ts'
 
 /** What all connections of a bind line have in common. */
 export interface Bind extends Pick<Entrance, 'ports'> {
@@ -33,7 +33,7 @@ export function fetchesPath(sample: string): boolean {
 
 /** The files that `-f` names in tests of the name. */
 export function listNameLists(line: Line): string[] {
-  return line.some(fetchesName) ? line.filter((_, at) => line[at - 1] === '-f') : []
+  return line.some(fetchesName) ? listFollowing(line, '-f') : []
 }
 
 /** The regular expressions and parts of names in the tests of a line. */

@@ -22,6 +22,7 @@ import {
   findValue,
   inherit,
   type Line,
+  listFollowing,
   readSections,
   type Section,
   select,
@@ -299,7 +300,7 @@ function listCertificates(
   lists: Targets['lists'],
 ): string[] {
   const options: Line = fronts.flatMap(({ lines }) => select(lines, 'bind').flat())
-  const named: string[] = options.filter((_, at) => options[at - 1] === 'crt')
+  const named: string[] = listFollowing(options, 'crt')
   const listed: string[] = [...new Set(listCertificateFiles(options))].flatMap(
     file => lists.get(file)?.match(/^[^\s#]+/gm) ?? [],
   )

@@ -1,4 +1,6 @@
 /** Reads the lines that HAProxy logs for requests (configuration.txt of HAProxy, chapters 8.2 and 8.5). */
+
+import { getOwn } from '../../core/own-value.ts'
 import type { RequestLog } from '../proxy/proxy.ts'
 import type { RequestFailure } from '../traffic/traffic.ts'
 import { inherit, type Line, type Section } from './sections.ts'
@@ -80,7 +82,7 @@ function spellPattern(format: string): string {
     const [name = '', after = ''] = rest.slice(at, at + 2)
     const field: string | undefined = spellField(name, after, rest[at + 2])
     if (field === undefined || (name === 'ci' && named.has('client'))) break
-    const group: string | undefined = Object.hasOwn(groups, name) ? groups[name] : undefined
+    const group: string | undefined = getOwn(groups, name)
     const isNew: boolean = group !== undefined && !named.has(group)
     if (group !== undefined) named.add(group)
     // A captured cookie may contain blanks, so the later fields only count without one.
@@ -111,7 +113,7 @@ const maxJsonLength: number = 16_384
 function spellJsonPattern(format: string): string {
   const named = new Set<string>()
   const fields = [...format.matchAll(namedField).take(mostFields)].map(([, key = '', name = '']) => {
-    const group = /^H(?:U|PO?)$/.test(name) ? 'path' : Object.hasOwn(groups, name) ? groups[name] : undefined
+    const group = /^H(?:U|PO?)$/.test(name) ? 'path' : getOwn(groups, name)
     const start: string = `"${RegExp.escape(key)}": `
     if (group === undefined || named.has(group)) return { start, rest: jsonValue }
     named.add(group)

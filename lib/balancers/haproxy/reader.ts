@@ -1,14 +1,14 @@
 import type { ProxyReader } from '../proxy/proxy.ts'
 import { parseHaproxyConfig } from './config.ts'
 import { observeHaproxy, readPortsTraffic } from './observe.ts'
+import { listFollowing } from './sections.ts'
 import { listHaproxySettings } from './settings.ts'
 import { listNameFiles } from './websites.ts'
 
 const mostLists: number = 100
 
 export const reader: ProxyReader = {
-  readCommand: words =>
-    words.includes('-c') ? undefined : { words, paths: words.filter((_, at) => words[at - 1] === '-f') },
+  readCommand: words => (words.includes('-c') ? undefined : { words, paths: listFollowing(words, '-f') }),
   findWorker: async ([newest]) => newest,
   async readConfig(paths, files) {
     const texts = new Map<string, string>()

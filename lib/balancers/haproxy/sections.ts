@@ -65,3 +65,8 @@ export function inherit({ defaults, lines }: Section): Line[] {
 export function usesEnvironment(text: string): boolean {
   return text.split('\n').some(row => /^\s*\.if\b|^[^#"]*"[^#]*\$\{?[A-Za-z_]/.test(row.slice(0, 1_000)))
 }
+
+/** Each word that follows this key. */
+export function listFollowing(words: Line, key: string): string[] {
+  return words.filter((_, at) => words[at - 1] === key)
+}

@@ -9,7 +9,7 @@ import { type ConfiguredPool, nameMemory, type Watched, type WatchRequest } from
 import { reportSource } from '../source.ts'
 import { type Counts, countFailed, followCounters, type Reading } from '../traffic/counters.ts'
 import { findHarm } from '../traffic/harm.ts'
-import { keyOfAll, keyOfServer } from '../traffic/memory.ts'
+import { attachTraffic, keyOfAll, keyOfServer } from '../traffic/memory.ts'
 import { hasHarm, mayAlarm } from '../traffic/past.ts'
 import {
   courseSeconds,
@@ -49,12 +49,7 @@ export function addTraffic(
     const traffic: Traffic | undefined = all.get(key)
     return traffic?.stretches.length ? [traffic] : undefined
   }
-  const own = pools.map(pool => ({
-    ...pool,
-    traffic: find(pool.name),
-    servers: pool.servers.map(each => ({ ...each, traffic: find(keyOfServer(pool.name, each.name)) })),
-  }))
-  return { pools: own, traffic: find(keyOfAll) }
+  return attachTraffic(pools, find)
 }
 
 /** @param first just read */

@@ -1,5 +1,6 @@
 /** Follows the rules of a frontend to its websites and their pools. */
 
+import { groupAlike } from '../../core/group-alike.ts'
 import { formatCount, limits } from '../../core/limits.ts'
 import { choosePages, type Entrance, isForAcme, type ListedWebsite, readPath } from '../proxy/proxy.ts'
 import { mostDetours, type Page, type Route } from '../tree.ts'
@@ -289,8 +290,8 @@ function groupWebsites(
     const obstacle = root?.isDropped ? 'no answer' : undefined
     return { names, routes, access: { protocol: 'http', obstacle, pages } }
   }
-  const websites: ListedWebsite[] = [...Map.groupBy(usual, ({ names }) => names.join()).values()].map(same =>
-    describe(same[0]?.names ?? [], same),
+  const websites: ListedWebsite[] = groupAlike(usual, ({ names }) => names.join()).map(same =>
+    describe(same[0].names, same),
   )
   const known = new Set(usual.flatMap(({ names }) => names))
   for (const all of mentioned) {

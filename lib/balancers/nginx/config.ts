@@ -1,4 +1,6 @@
 /** Reads from nginx.conf which ports lead to which websites and pools. */
+
+import { groupAlike } from '../../core/group-alike.ts'
 import { type ConfiguredPool, type Entrance, parseListening } from '../proxy/proxy.ts'
 import { accessOptions, findAccess } from './access.ts'
 import { type Directive, flatten, select } from './directives.ts'
@@ -108,7 +110,7 @@ function listEntrances(server: Directive, module: Directive, way: Way): Listenin
 }
 
 function groupByPort(all: readonly Listening[]): Listening[][] {
-  return [...Map.groupBy(all, ({ address, ports }) => `${address} ${ports}`).values()]
+  return groupAlike(all, ({ address, ports }) => `${address} ${ports}`)
 }
 
 /** Without default_server, the first server block of a port gets the requests for unknown names. */

@@ -1,5 +1,5 @@
 import { posix } from 'node:path'
-import { fix } from '../../core/action.ts'
+import { fix, type Hint } from '../../core/action.ts'
 import { readCommandLine } from '../../probe/host/processes.ts'
 import { failure } from '../../probe/outcome.ts'
 import type { ProxyFiles } from '../proxy/files.ts'
@@ -12,6 +12,7 @@ import { observeNginx, readErrors } from './observe.ts'
 import { listNginxSettings } from './settings.ts'
 
 const deepestInclude: number = 10
+const testConfig: Hint = [fix('Test it', 'nginx -t')]
 
 export const reader: ProxyReader = {
   readCommand(line) {
@@ -56,7 +57,7 @@ function readDirectives(main: string, files: ProxyFiles): Promise<Directive[]> {
       files.problem ??= failure(
         'malformed',
         `${path} exceeds the limit of ${deepestInclude} nested includes`,
-        [fix('Test it', 'nginx -t')],
+        testConfig,
       )
       return []
     }
@@ -66,7 +67,7 @@ function readDirectives(main: string, files: ProxyFiles): Promise<Directive[]> {
         'malformed',
         files.pasted.find(each => each.startsWith(`${path}:`)) ??
           `the braces of ${path} do not match, or exceed the limit of ${deepestBlock} nested blocks`,
-        [fix('Test it', 'nginx -t')],
+        testConfig,
       )
     return expand(directives ?? [], depth)
   }

@@ -1,6 +1,7 @@
 /** Reads the websites of one server block, and the pools that they lead to. */
 
 import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
+import { groupAlike } from '../../core/group-alike.ts'
 import { removeLogin } from '../../core/url-login.ts'
 import {
   type ConfiguredPool,
@@ -150,13 +151,11 @@ function groupByTargets(
         isOneOfSeveral: all.length > 1,
       })),
     )
-  const own: string[][] = [
-    ...Map.groupBy(names, name =>
-      expand(name)
-        .map(({ target }) => target)
-        .join(' '),
-    ).values(),
-  ]
+  const own: string[][] = groupAlike(names, name =>
+    expand(name)
+      .map(({ target }) => target)
+      .join(' '),
+  )
   return [...(own.length === 0 ? [[]] : own), ...mapped.map(name => [name])].map(each => ({
     names: each,
     passes: expand(each[0]),

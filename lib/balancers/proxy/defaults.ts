@@ -1,5 +1,6 @@
 /** A proxy that chooses its pool by the name or the path of a request may answer each other request with an error. */
 
+import { groupAlike } from '../../core/group-alike.ts'
 import type { Entrance } from './proxy.ts'
 
 /** A port at which a request for `/` without a name reaches no website. */
@@ -13,10 +14,10 @@ export interface WithoutDefault {
 }
 
 export function listWithoutDefault(entrances: readonly Entrance[]): WithoutDefault[] {
-  const byPort = Map.groupBy(entrances, ({ address, ports }) => `${address} ${ports}`)
-  return [...byPort.values()].flatMap((same): WithoutDefault | [] => {
+  const byPort = groupAlike(entrances, ({ address, ports }) => `${address} ${ports}`)
+  return byPort.flatMap((same): WithoutDefault | [] => {
     const [first] = same
-    if (first === undefined || first.ports[0] > 65_535 || same.some(({ gaps }) => gaps.length > 0)) return []
+    if (first.ports[0] > 65_535 || same.some(({ gaps }) => gaps.length > 0)) return []
     const place = { address: first.address, port: first.ports[0] }
     const websites = same.flatMap(each => each.websites)
     if (websites.length === 0) return place

@@ -39,7 +39,7 @@ export class ProxyFiles {
 
   /** A file counts once for the limit of files, but each time for that of bytes. */
   async read(path: string): Promise<string> {
-    if (this.paths.add(path).size > limits.proxyFiles) this.#exceed()
+    this.#addPath(path)
     const known: string | undefined = this.#texts.get(path)
     const text =
       this.problem ??
@@ -71,7 +71,7 @@ export class ProxyFiles {
       return undefined
     }
     this.distrust ??= await findDistrust(folder || '/', this.#own)
-    if (this.paths.add(folder || '/').size > limits.proxyFiles) this.#exceed()
+    this.#addPath(folder || '/')
     // A pattern in a snippet may list a folder again and again.
     this.#spend(leastBytes * (1 + names.value.length))
     const found: string[] = names.value
@@ -103,10 +103,11 @@ export class ProxyFiles {
       this.problem ??= failure('malformed', `its files exceed the limit of ${formatSize(limits.proxyConfig)}`)
   }
 
-  #exceed(): void {
-    this.problem ??= failure(
-      'malformed',
-      `it has more than the limit of ${formatCount(limits.proxyFiles)} files`,
-    )
+  #addPath(path: string): void {
+    if (this.paths.add(path).size > limits.proxyFiles)
+      this.problem ??= failure(
+        'malformed',
+        `it has more than the limit of ${formatCount(limits.proxyFiles)} files`,
+      )
   }
 }

@@ -2,6 +2,7 @@
 
 import { isOfLoopback, parseAddress } from '../../core/address.ts'
 import type { Gap } from '../../core/gap.ts'
+import { groupAlike } from '../../core/group-alike.ts'
 import type { Setting } from '../../core/setting.ts'
 import type { Process } from '../../parsers/host/processes.ts'
 import type { Deadline } from '../../probe/deadline.ts'
@@ -273,8 +274,8 @@ export function readPath(word: string): string | undefined {
 export function choosePages(pages: readonly Page[]): Page[] {
   const { root = [], others = [] } = Object.groupBy(pages, ({ path }) => (path === '/' ? 'root' : 'others'))
   const usable: Page[] = others.filter(({ path, pool }) => pool !== undefined && readPath(path) !== undefined)
-  const byPool = Map.groupBy([...root.slice(0, 1), ...usable], ({ pool }) => pool)
-  return [...byPool.values()].flatMap(([first]) => first ?? []).slice(0, mostPages)
+  const byPool = groupAlike([...root.slice(0, 1), ...usable], ({ pool }) => pool)
+  return byPool.map(([first]) => first).slice(0, mostPages)
 }
 
 /** `*:80`, `:::80`, `[::1]:80`, `192.0.2.10:80-89`. A name counts as each address. undefined without a port. */

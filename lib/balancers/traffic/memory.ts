@@ -3,6 +3,7 @@
 import type { Deadline } from '../../probe/deadline.ts'
 import { openStored, type StoredFile } from '../../probe/files/stored-file.ts'
 import type { Probes } from '../../probe/probes.ts'
+import type { Pool } from '../tree.ts'
 import { calmStretches, continuePast, mayAlarm, shortenPast, sumPast } from './past.ts'
 import {
   countIdle,
@@ -216,4 +217,17 @@ function learn({ stretches, past = [], usual }: Kept, pause: number): Usual | un
     share: follow(usual?.share, shareOf(present)),
     ms: isUsual ? follow(usual?.ms, ms ?? 0) : usual?.ms,
   }
+}
+
+/** Adds the traffic of each pool, of each server and of all requests. `find` returns the traffic of a key. */
+export function attachTraffic<Own extends Pick<Pool, 'name' | 'servers'>>(
+  pools: readonly Own[],
+  find: (key: string) => Traffic[] | undefined,
+): { readonly pools: Own[]; readonly traffic: Traffic[] | undefined } {
+  const own = pools.map(pool => ({
+    ...pool,
+    traffic: find(pool.name),
+    servers: pool.servers.map(each => ({ ...each, traffic: find(keyOfServer(pool.name, each.name)) })),
+  }))
+  return { pools: own, traffic: find(keyOfAll) }
 }

@@ -1,5 +1,6 @@
 /** Turns the lines of a log into traffic. Addresses and paths only serve to recognize clients and pages, and stay on this host. */
 
+import { groupAlike } from '../../core/group-alike.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { LoggedRequest } from './logged-request.ts'
@@ -82,7 +83,7 @@ function sampleFloods(
   isAllowed: (sample: readonly LoggedRequest[]) => boolean = () => true,
 ): readonly LoggedRequest[] {
   if (all.length <= 2 * flood.requests) return all
-  return [...Map.groupBy(all, scopeOf).values()].flatMap(own => {
+  return groupAlike(all, scopeOf).flatMap(own => {
     const newest: LoggedRequest[] = own.sort((one, other) => other.time - one.time).slice(0, flood.requests)
     return Number(newest[0]?.time) - Number(newest.at(-1)?.time) < flood.ms && isAllowed(newest)
       ? newest

@@ -1,6 +1,6 @@
 import { familyOf } from '../../core/address.ts'
 import { nameProtocol } from './protocols.ts'
-import type { Condition, Hook, Rule, Ruleset } from './ruleset.ts'
+import { type Condition, type Hook, type Rule, type Ruleset, unknown } from './ruleset.ts'
 
 const hooks: Readonly<Record<string, Hook>> = { in: 'input', fwd: 'forward', out: 'output' }
 
@@ -29,7 +29,7 @@ function readPolicy(text: string, hasKeys: boolean) {
     ...[...selector.matchAll(/(?<!\S)(\S+) (\S+)/g)].flatMap(
       ([, name = '', value = '']) => readSelector(name, value) ?? [],
     ),
-    ...(/\t(?:mark|if_id) /.test(text) ? [{ on: 'unknown' } as const] : []),
+    ...(/\t(?:mark|if_id) /.test(text) ? [unknown] : []),
   ]
   const drops =
     text.includes(' action block') || (!hasKeys && text.includes('\ttmpl ') && !text.includes('level use'))
@@ -45,6 +45,6 @@ function readSelector(name: string, value: string): Condition | undefined {
   if (value.endsWith('/0')) return undefined
   if (name === 'src' || name === 'dst') return { on: name === 'src' ? 'source' : 'address', values: [value] }
   if (name === 'proto') return { on: 'protocol', values: [nameProtocol(value)] }
-  if (name !== 'sport' && name !== 'dport') return { on: 'unknown' }
+  if (name !== 'sport' && name !== 'dport') return unknown
   return { on: name === 'sport' ? 'source port' : 'port', ranges: [[Number(value), Number(value)]] }
 }

@@ -57,9 +57,9 @@ export function readKeepalivedArguments(words: readonly string[]): KeepalivedArg
     const options = word.startsWith('--') ? readLong(word) : readLetters(word)
     for (const { name, value } of options) {
       flags.add(name)
-      const takesValue = Object.hasOwn(valued, name) || otherValued.includes(name)
-      const given = value ?? (takesValue ? words[++at] : undefined)
       const key = Object.hasOwn(valued, name) ? valued[name] : undefined
+      const takesValue = key !== undefined || otherValued.includes(name)
+      const given = value ?? (takesValue ? words[++at] : undefined)
       if (key !== undefined && given !== undefined && given !== '') found[key] = given
     }
   }

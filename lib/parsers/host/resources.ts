@@ -1,4 +1,6 @@
 /** What the kernel and ss show about the resources of a program. */
+
+import { groupAlike } from '../../core/group-alike.ts'
 import { findMount, type Mount, parseMounts } from './mounts.ts'
 
 /** The question for the space of a network file system may hang. */
@@ -13,7 +15,7 @@ export function parseWritableMounts(text: string): Mount[] {
       ({ place }) => !/^\/(?:proc|sys|dev(?!\/shm$)|run\/(?:user|credentials|lock))(?:\/|$)/.test(place),
     )
     .toSorted((one, other) => one.place.length - other.place.length)
-  return [...Map.groupBy(own, ({ device }) => device).values()]
+  return groupAlike(own, ({ device }) => device)
     .slice(0, 30)
     .flatMap(same => same.slice(0, 5).find(({ id, place }) => findMount(place, all)?.id === id) ?? [])
 }
@@ -66,9 +68,9 @@ export interface Destination {
 /** The output of `ss -Htan`. */
 export function parseDestinations(text: string): Destination[] {
   const rows = [...text.matchAll(/^([A-Z\d-]+) +\d+ +\d+ +(\S{1,80}):\d+ +([\da-f.:[\]]{1,60}:\d+)/gm)]
-  return [...Map.groupBy(rows, ([, , local, peer]) => `${local} ${peer}`).values()].map(same => {
+  return groupAlike(rows, ([, , local, peer]) => `${local} ${peer}`).map(same => {
     const closed: number = same.filter(([, state]) => state === 'TIME-WAIT').length
-    return { peer: same[0]?.[3] ?? '', open: same.length - closed, closed }
+    return { peer: same[0][3] ?? '', open: same.length - closed, closed }
   })
 }
 

@@ -16,7 +16,9 @@ export interface ConfigRule extends Links, Pick<Rule, 'basis' | 'formerId' | 'cl
   /** What keepalived would log about this script. */
   readonly refusal?: Refusal
 }
-export type ConfigRules = Readonly<Record<string, ConfigRule>>
+
+/** A table of rules as it is written. The default of `basis` is `lint`. */
+export type ConfigRules = Readonly<Record<string, Omit<ConfigRule, 'basis'> & Partial<Pick<Rule, 'basis'>>>>
 
 /** The links of a mistake because of which keepalived may lose whole blocks. */
 export const losesBlocks = {

@@ -102,6 +102,19 @@ export interface Written<T> {
   readonly mark: Mark
 }
 
+/** The row of a keyword that needs a value: keepalived exits if it is missing. */
+export function exitsWithout<Draft>(value: Value<Draft>, columns?: OtherColumns): WithValue<Draft> {
+  return { missing: 'exits', value, ...columns }
+}
+
+/** The row of a keyword that needs a value: keepalived reports and ignores the line if it is missing. */
+export function ignoredWithout<Draft>(value: Value<Draft>, columns?: OtherColumns): WithValue<Draft> {
+  return { missing: 'ignored', value, ...columns }
+}
+
+type WithValue<Draft> = Keyword<Draft> & { readonly value: Value<Draft> }
+type OtherColumns = Omit<Keyword, 'missing' | 'value'>
+
 /** Maps each keyword to the blocks that may contain it. The top level is ''. */
 export type KeywordBlocks = ReadonlyMap<string, readonly string[]>
 

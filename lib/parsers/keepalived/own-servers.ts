@@ -1,3 +1,4 @@
+import { groupAlike } from '../../core/group-alike.ts'
 import type { DescribedModel, DescribedVirtualServer } from './configuration.ts'
 
 /** A virtual server on one director. */
@@ -45,7 +46,7 @@ export function findOwnServers<Director extends Omit<Placement, 'block'>>(
   const all = directors.flatMap(director =>
     director.model.virtualServers.map(block => ({ ...director, director, block })),
   )
-  return [...Map.groupBy(all, ({ block }) => `${block.protocol} ${block.name}`).values()].flatMap(same => {
+  return groupAlike(all, ({ block }) => `${block.protocol} ${block.name}`).flatMap(same => {
     const own = listOwnServers(same)
     return own === undefined
       ? []

@@ -8,7 +8,7 @@ import { keepFirst, mergeDiagnostics } from './merge.ts'
 import type { Model } from './model.ts'
 import { type KnownFiles, type ReadConfig, readConfig, readConfigOf } from './read.ts'
 import type { ParserRule } from './rules.ts'
-import type { ConfigFiles, SourceFile, Sources } from './sources.ts'
+import { type ConfigFiles, listFiles, type SourceFile, type Sources } from './sources.ts'
 
 /** A configuration that was read. It contains secrets, so it must not become part of the facts. */
 export interface Config {
@@ -80,7 +80,7 @@ function secretsOf({ instances }: Model): string[] {
 
 /** Returns the files that were read, each once. */
 export function filesOf(sources: Sources): SourceFile[] {
-  const files = [sources.main, ...sources.includes.values()].flat().filter(({ status }) => status === 'read')
+  const files = listFiles(sources).filter(({ status }) => status === 'read')
   return keepFirst(files, ({ identity }) => identity)
 }
 

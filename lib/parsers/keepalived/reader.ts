@@ -1,9 +1,10 @@
+import { getOwn } from '../../core/own-value.ts'
 import { quote } from '../../core/text.ts'
 import type { BlockDraft, Keyword, Keywords, Value } from './keyword.ts'
-import { valueMark } from './report.ts'
+import { noteFirst, valueMark } from './report.ts'
 import type { ParserRule } from './rules.ts'
 import { type Statement, textOf, type Word } from './tree.ts'
-import { inBlock } from './value.ts'
+import { inBlock, refuseLine } from './value.ts'
 
 /** Reads the lines of a block in order, each with the row of its keyword. */
 export function readLines<Draft extends BlockDraft>(
@@ -13,7 +14,7 @@ export function readLines<Draft extends BlockDraft>(
 ): void {
   for (const statement of statements) {
     const { keyword, block } = statement
-    const row = Object.hasOwn(keywords, keyword) ? keywords[keyword] : undefined
+    const row = getOwn(keywords, keyword)
     // If keepalived skips a block only from a certain line on, the lines before it count.
     if (draft.dropped) return
     if (row?.value === undefined || (block?.kind === 'skipped' && block.statements.length === 0)) continue
@@ -57,16 +58,15 @@ function readLine<Draft extends BlockDraft>(
   if (row.deprecated !== undefined)
     report(rules.deprecated, words[0].mark, `${keyword} is deprecated${inBlock(draft)}`, row.deprecated)
   if (words.length === 1 && row.missing !== undefined && row.shape === undefined) {
-    const text = `${keyword} has no value: keepalived ignores this line${inBlock(draft)}`
     // If keepalived exits, the parser has already reported it.
-    if (row.missing === 'ignored') report(rules.value, words[0].mark, text)
+    if (row.missing === 'ignored') refuseLine(draft, words[0].mark, `${keyword} has no value`)
     return
   }
   const key = row.as ?? keyword
   const before = taken.get(key)
   if (row.repeated === 'first' && before !== undefined) {
     const text = `${keyword} is set again: keepalived ignores this line${inBlock(draft)}`
-    const first = { mark: valueMark(before), text: 'the first one' }
+    const first = noteFirst(valueMark(before))
     const rule = isSame(before, statement) ? 'no-effect' : rules.again
     report(rule, valueMark(statement), text, 'Remove one of the two lines', first)
     return
@@ -123,6 +123,6 @@ function reportReplaced(before: Statement, statement: Statement, draft: BlockDra
   const [first, last] = [valuesOf(before), valuesOf(statement)]
   if (first === last) return
   const text = `${statement.keyword} is set twice: keepalived uses ${quote(last)}, not ${quote(first)}${inBlock(draft)}`
-  const note = { mark: before.words[0].mark, text: 'the first one' }
+  const note = noteFirst(before.words[0].mark)
   draft.report(rule, statement.words[0].mark, text, 'Remove one of the two lines', note)
 }

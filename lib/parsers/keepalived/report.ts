@@ -71,3 +71,8 @@ export function quoted({ text }: Word): string {
 export function valueMark({ words: [keyword, value] }: Statement): Mark {
   return (value ?? keyword).mark
 }
+
+/** Marks the first of two lines or blocks that are the same setting. */
+export function noteFirst(mark: Mark): Note {
+  return { mark, text: 'the first one' }
+}

@@ -1,3 +1,4 @@
+import type { ConfigRule, ConfigRules } from './config-rule.ts'
 import { bfdRules } from './rules/bfd.ts'
 import { fileRules } from './rules/file.ts'
 import { globalRules } from './rules/global.ts'
@@ -8,7 +9,7 @@ import { virtualServerRules } from './rules/virtual-server.ts'
 import { vrrpRules } from './rules/vrrp.ts'
 
 /** The problems that the files of a configuration show by themselves. */
-export const parserRules = {
+export const parserRules = addDefaultBasis({
   ...fileRules,
   ...syntaxRules,
   ...harmlessRules,
@@ -17,6 +18,13 @@ export const parserRules = {
   ...virtualServerRules,
   ...bfdRules,
   ...meaningRules,
-} as const
+})
 
 export type ParserRule = keyof typeof parserRules
+
+type WithBasis<Table> = { readonly [Id in keyof Table]: Table[Id] & Pick<ConfigRule, 'basis'> }
+
+function addDefaultBasis<Table extends ConfigRules>(table: Table): WithBasis<Table> {
+  const entries = Object.entries(table).map(([id, rule]) => [id, { basis: 'lint', ...rule }])
+  return Object.fromEntries(entries)
+}

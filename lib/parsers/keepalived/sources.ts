@@ -53,3 +53,16 @@ export interface ConfigFiles {
   /** `too-much` if not everything was read. */
   readonly diagnostics: readonly Diagnostic[]
 }
+
+/** The main files and all included ones. A file that is included twice occurs twice. */
+export function listFiles({ main, includes }: Sources): SourceFile[] {
+  return [main, ...includes.values()].flat()
+}
+
+/** Returns the same sources with each file changed. */
+export function mapFiles({ main, includes }: Sources, change: (file: SourceFile) => SourceFile): Sources {
+  return {
+    main: main.map(change),
+    includes: new Map([...includes].map(([key, files]) => [key, files.map(change)])),
+  }
+}

@@ -1,8 +1,9 @@
 import { countBytes, cutBytes } from '../../core/bytes.ts'
 import type { Mark } from '../../core/mark.ts'
 import type { BlockDraft, Value, ValueRules, Written } from './keyword.ts'
-import { quoted, valueMark } from './report.ts'
-import type { Word } from './tree.ts'
+import { type Note, quoted, valueMark } from './report.ts'
+import type { ParserRule } from './rules.ts'
+import type { Statement, Word } from './tree.ts'
 import { type NumberReading, readBoolean, readDecimal, readInt, readUnsigned } from './values/numbers.ts'
 import type { ChangeName } from './version.ts'
 
@@ -31,15 +32,32 @@ export function inBlock({ owner }: Pick<Owner, 'owner'>): string {
 }
 
 /** Reports that keepalived ignores a line. Returns false, because nothing was stored. */
-export function refuseLine(draft: Owner, { mark }: Word, problem: string, hint?: string): false {
-  const text = `${problem}: keepalived ignores this line${inBlock(draft)}`
-  draft.report(draft.report.rules.value, mark, text, hint)
+export function refuseLine(
+  draft: Owner,
+  mark: Mark,
+  problem: string,
+  hint?: string,
+  rule: ParserRule = draft.report.rules.value,
+): false {
+  draft.report(rule, mark, `${problem}: keepalived ignores this line${inBlock(draft)}`, hint)
   return false
+}
+
+/** Reports that keepalived ignores a setting of a named block, usually because of another setting. */
+export function reportIgnored(
+  { owner, report }: Owner,
+  rule: ParserRule,
+  mark: Mark,
+  problem: string,
+  hint?: string,
+  ...related: readonly Note[]
+): void {
+  report(rule, mark, `${problem}: keepalived ignores it (${owner})`, hint, ...related)
 }
 
 /** Reports that keepalived ignores a line because of one word. Returns false. */
 export function refuseWord(draft: Owner, keyword: string, word: Word, problem: string, hint?: string): false {
-  return refuseLine(draft, word, `${keyword} ${quoted(word)} ${problem}`, hint)
+  return refuseLine(draft, word.mark, `${keyword} ${quoted(word)} ${problem}`, hint)
 }
 
 /** Returns the number that keepalived uses; undefined if it uses none. Reports problems with it. */
@@ -216,9 +234,12 @@ export function single<Draft extends BlockDraft>(value: Value<Draft>): Value<Dra
     take: (draft, statement, rules) => {
       const { keyword, words } = statement
       if (words.length === 2) return value.take(draft, statement, rules) !== false
-      const text = `${keyword} has ${words.length - 1} values: keepalived ignores this line${inBlock(draft)}`
-      draft.report(draft.report.rules.value, valueMark(statement), text, 'Write one value')
-      return false
+      return refuseLine(
+        draft,
+        valueMark(statement),
+        `${keyword} has ${words.length - 1} values`,
+        'Write one value',
+      )
     },
   }
 }
@@ -239,9 +260,16 @@ export function garpInterfaces<Draft extends BlockDraft>(min: number): Value<Dra
           )
       }
       if (times.length > 0) return true
-      const text = `${keyword} has no time: keepalived ignores this line${inBlock(draft)}`
-      draft.report(draft.report.rules.value, valueMark(statement), text, `Write ${expected}`)
-      return false
+      return refuseLine(draft, valueMark(statement), `${keyword} has no time`, `Write ${expected}`)
     },
   }
+}
+
+/** True if `reverse` follows the number of a weight. Reports any other word there. */
+export function readReverse(draft: Owner, { keyword, words: [, , word] }: Statement): boolean {
+  if (word !== undefined && word.text !== 'reverse') {
+    const text = `unknown word ${quoted(word)} after ${keyword}${inBlock(draft)}`
+    draft.report(draft.report.rules.value, word.mark, text, 'Write reverse or nothing')
+  }
+  return word?.text === 'reverse'
 }

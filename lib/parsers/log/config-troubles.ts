@@ -7,6 +7,7 @@ import { aboutService, aboutTracker } from './subjects.ts'
 import type { TroubleKind } from './trouble-kind.ts'
 
 const check = look('Check the configuration', daemon.lint)
+const findSlowness = look('Find out why it is slow, or increase timeout and interval in its vrrp_script')
 
 /** Seconds within which keepalived runs almost any script again. */
 const longInterval = 60
@@ -181,7 +182,7 @@ export const configTroubles: readonly TroubleKind[] = [
     hint: (script = '', slow) =>
       slow === undefined
         ? [look('Run it as keepalived does', `lvs-checks try-script ${quoteWord(script)}`)]
-        : [look('Find out why it is slow, or increase timeout and interval in its vrrp_script')],
+        : [findSlowness],
     keepsFirst: true,
   },
   {
@@ -205,7 +206,7 @@ export const configTroubles: readonly TroubleKind[] = [
     // Version 1.3 logs nothing else about a script that exceeds its time.
     patterns: [/^(?<command>\/.{1,1000}) exited due to signal (?:9|15)$/],
     text: script => `the tracked script ${script} is killed again and again, probably at its time limit`,
-    hint: [look('Find out why it is slow, or increase timeout and interval in its vrrp_script')],
+    hint: [findSlowness],
   },
   {
     id: 'scheduler-missing',

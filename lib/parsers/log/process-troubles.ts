@@ -7,7 +7,7 @@ import type { TroubleKind } from './trouble-kind.ts'
 /** From the names in keepalived's log to ours. */
 const childNames: Readonly<Record<string, string>> = { Healthcheck: 'checkers', VRRP: 'VRRP', BFD: 'BFD' }
 
-const readLog = daemon.log('-n 100 --no-pager')
+export const readLog = daemon.log('-n 100 --no-pager')
 const findStall = look('Check whether this host was overloaded, paused or migrated', 'uptime; vmstat 1 5')
 const findCause = look('Find the cause', [readLog, 'dmesg -T'])
 const findKiller = {

@@ -1,3 +1,4 @@
+import { getOwn } from '../../core/own-value.ts'
 import { clean, shorten } from '../../core/text.ts'
 import type { Cause, LogLine, ServerChange } from './event.ts'
 
@@ -72,7 +73,7 @@ function describe(check: string, why: string | undefined): Cause {
     { Check: 'health check', Misc: 'MISC_CHECK', HTTP_CHECK: 'HTTP check', 'ICMP CHECK': 'PING_CHECK' }[
       check
     ] ?? check
-  const plain = why && (Object.hasOwn(plainReasons, why) ? plainReasons[why] : why)
+  const plain = why && (getOwn(plainReasons, why) ?? why)
   const detail = plain && shorten(clean(plain.replace(/^[A-Z](?=[a-z])/, first => first.toLowerCase())), 80)
   return { kind: 'health check', text: `its ${name} failed`, name, detail }
 }

@@ -1,4 +1,4 @@
-import { daemon, look } from '../../core/action.ts'
+import { look } from '../../core/action.ts'
 import type { About } from '../../core/finding.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { clean, shorten } from '../../core/text.ts'
@@ -21,7 +21,7 @@ import {
 } from './group-lines.ts'
 import { hmacTroubles } from './hmac-troubles.ts'
 import { kernelTroubles } from './kernel-troubles.ts'
-import { processTroubles } from './process-troubles.ts'
+import { processTroubles, readLog } from './process-troubles.ts'
 import { rejectionTroubles } from './rejection-troubles.ts'
 import { readSign } from './signs.ts'
 import { aboutInstance } from './subjects.ts'
@@ -35,7 +35,7 @@ const other: TroubleKind = {
   state: 'warning',
   patterns: [/^(?<said>.{1,200})/],
   text: what => `keepalived reports an error: ${what}`,
-  hint: [look('Read the log', daemon.log('-n 100 --no-pager'))],
+  hint: [look('Read the log', readLog)],
   subject: (what = '') => what.replace(/\d+/g, ''),
 }
 

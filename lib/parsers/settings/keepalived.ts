@@ -4,7 +4,7 @@ import { formatEndpoint } from '../../core/endpoint.ts'
 import { omission, type Setting, withChecksum } from '../../core/setting.ts'
 import { listPublicLines, type PublicLine } from '../keepalived/public-lines.ts'
 import type { ReadConfig } from '../keepalived/read.ts'
-import type { Sources } from '../keepalived/sources.ts'
+import { listFiles, type Sources } from '../keepalived/sources.ts'
 
 const ofOneDirector: RegExp =
   /^(?:priority|state|nopreempt|preempt_delay|router_id|notification_email_from|smtp_helo_name)$/
@@ -46,10 +46,10 @@ function describeProtocol({ block = [] }: PublicLine): string {
 }
 
 /** A later keepalived may understand them. */
-function listUnknownLines({ diagnostics }: ReadConfig['parsed'], { main, includes }: Sources): Setting[] {
+function listUnknownLines({ diagnostics }: ReadConfig['parsed'], sources: Sources): Setting[] {
   const marks = diagnostics.flatMap(({ rule, mark }) => (rule === 'unknown-keyword' && mark) || [])
   if (marks.length === 0) return []
-  const texts = new Map([main, ...includes.values()].flat().map(({ path, text }) => [path, text]))
+  const texts = new Map(listFiles(sources).map(({ path, text }) => [path, text]))
   return [...Map.groupBy(marks, ({ file }) => file)].flatMap(([file, own]) => {
     const lines: string[] = texts.get(file)?.split('\n') ?? []
     return own.map(({ line }) => ({

@@ -15,7 +15,7 @@ import {
   type Watched,
   type WatchRequest,
 } from '../../proxy/proxy.ts'
-import { keyOfAll, keyOfServer } from '../../traffic/memory.ts'
+import { attachTraffic, keyOfAll, keyOfServer } from '../../traffic/memory.ts'
 import type { Traffic } from '../../traffic/traffic.ts'
 import { listPoolNames, type Website } from '../../tree.ts'
 import { chooseLogs, type UsableLog } from './ends.ts'
@@ -99,15 +99,7 @@ export async function addTraffic(
     const traffic: Traffic | undefined = all.get(key)
     return traffic && [traffic]
   }
-  return {
-    pools: pools.map(pool => ({
-      ...pool,
-      traffic: find(pool.name),
-      servers: pool.servers.map(each => ({ ...each, traffic: find(keyOfServer(pool.name, each.name)) })),
-    })),
-    traffic: find(keyOfAll),
-    findTraffic: website => find(keyOfWebsite(website)),
-  }
+  return { ...attachTraffic(pools, find), findTraffic: website => find(keyOfWebsite(website)) }
 }
 
 export async function readPortsTraffic(

@@ -1,4 +1,6 @@
 /** Finds the requests that a page has rejected since its last success. lost.ts decides whether they prove a fault. */
+
+import { groupAlike } from '../../../core/group-alike.ts'
 import type { LoggedRequest } from '../logged-request.ts'
 import { longestLookSeconds, tooLarge } from '../traffic.ts'
 import { collectClients, fewestOfBusy, type Page, scopeOf } from './page.ts'
@@ -32,7 +34,7 @@ export function findDenials(pages: readonly Page[], served: readonly LoggedReque
   return pages.flatMap(page => {
     const own: LoggedRequest[] = page.unserved.filter(each => isRejected(each) || looping.has(each))
     if (own.length === 0 || universal.test(page.name)) return []
-    return [...Map.groupBy(own, placeOf).values()].flatMap(each => listDenials(page, each, regulars, now))
+    return groupAlike(own, placeOf).flatMap(each => listDenials(page, each, regulars, now))
   })
 }
 
@@ -60,8 +62,8 @@ export function placeOf({ keys }: LoggedRequest): string | undefined {
 /** Many clients behind one address repeat a redirect too, but then they also repeat the page to which it leads. */
 function findLooping(pages: readonly Page[], served: readonly LoggedRequest[]): Set<LoggedRequest> {
   const listRepeated = (some: readonly LoggedRequest[]): LoggedRequest[] => {
-    const bursts = Map.groupBy(some, each => `${each.client} ${each.path} ${Math.floor(each.time / loop.ms)}`)
-    return [...bursts.values()].filter(({ length }) => length >= loop.requests).flat()
+    const bursts = groupAlike(some, each => `${each.client} ${each.path} ${Math.floor(each.time / loop.ms)}`)
+    return bursts.filter(({ length }) => length >= loop.requests).flat()
   }
   const repeated: LoggedRequest[] = pages.flatMap(({ unserved }) => {
     const redirects = unserved.filter(({ status = 0 }) => status > 300 && status < 400 && status !== 304)

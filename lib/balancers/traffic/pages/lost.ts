@@ -1,4 +1,6 @@
 /** A 4xx is usually a mistake of its client. But it has failed if the page has worked before, and nobody gets it there any more. */
+
+import { groupAlike } from '../../../core/group-alike.ts'
 import type { LoggedRequest } from '../logged-request.ts'
 import { keyOfAll } from '../memory.ts'
 import type { RequestFailure } from '../traffic.ts'
@@ -84,7 +86,7 @@ function selectProven(denials: readonly Denial[], served: readonly LoggedRequest
   // Another website may never have had a rare page.
   const suspects = denials.filter(each => each.isOverdue || each.request.keys.length === 0 || !findHome(each))
   const isMany: boolean = countPaths(suspects.filter(({ isOverdue }) => isOverdue)) >= fewestPaths
-  const all = [...Map.groupBy(suspects, ({ page }) => page).values()].flatMap(own => {
+  const all = groupAlike(suspects, ({ page }) => page).flatMap(own => {
     const isBusy: boolean = own.some(({ isOverdue }) => isOverdue)
     // Several numbers of one page, such as /orders/17, only vanish together with their route.
     if (isBusy && (isMany || countPaths(own) >= fewestNumbers)) return own
@@ -122,7 +124,7 @@ function lacksManyPages(denials: readonly Denial[], served: readonly LoggedReque
 
 /** Many paths are affected, and not only for one crawler. */
 function isSpread(denials: readonly Denial[]): boolean {
-  const clients: Denial[][] = [...Map.groupBy(denials, ({ request }) => request.client).values()]
+  const clients: Denial[][] = groupAlike(denials, ({ request }) => request.client)
   const others: Denial[] = clients
     .sort((one, other) => other.length - one.length)
     .slice(1)

@@ -1,6 +1,7 @@
 /** The pages of a log, each with its past. A status or a time may be normal for one page, but a fault for another. */
 
 import { checksum } from '../../../core/checksum.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
 import type { LoggedRequest } from '../logged-request.ts'
 import { poolOf } from '../memory.ts'
 import { presentSeconds } from '../traffic.ts'
@@ -133,7 +134,7 @@ export function rememberPages(
   }
   const working: Page[] = pages.filter(works).sort((one, other) => other.served.length - one.served.length)
   const all: KnownPage[] = [...[...harmed, ...working].slice(0, most.pages / 2).map(describe), ...known]
-  return [...Map.groupBy(all, each => each.checksum).values()]
-    .flatMap(same => same.slice(0, 1))
+  return groupAlike(all, each => each.checksum)
+    .map(([first]) => first)
     .slice(0, most.pages)
 }

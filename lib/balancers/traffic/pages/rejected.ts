@@ -1,4 +1,6 @@
 /** The 4xx that no lost page explains. Only a comparison with another real server can make a fault of them. */
+
+import { groupAlike } from '../../../core/group-alike.ts'
 import type { LoggedRequest } from '../logged-request.ts'
 import { fewestFailures, type Traffic, usualLimit } from '../traffic.ts'
 
@@ -21,7 +23,5 @@ export function summarizeRejected(requests: readonly LoggedRequest[]): Traffic['
 
 /** The largest first. */
 function listGroups(requests: readonly LoggedRequest[], key: 'status' | 'client'): LoggedRequest[][] {
-  return [...Map.groupBy(requests, each => each[key]).values()].sort(
-    (one, other) => other.length - one.length,
-  )
+  return groupAlike(requests, each => each[key]).sort((one, other) => other.length - one.length)
 }

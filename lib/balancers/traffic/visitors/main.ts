@@ -1,4 +1,6 @@
 /** Behind a CDN, a NAT or a proxy, one address stands for everybody. Unlike a crawler, such a main address has brought most of the healthy past. */
+
+import { groupAlike } from '../../../core/group-alike.ts'
 import { scopeOf } from '../pages/page.ts'
 import { courseSeconds, fewestFailures, ownRequests, presentSeconds, usualLimit } from '../traffic.ts'
 import { anybody, countRequests, isHarmed, minSlotMs, type Visit } from './visits.ts'
@@ -43,7 +45,7 @@ function isServed({ outcome }: Visit): boolean {
 /** Divides the time of each slot among its requests. A visitor earns none while it is hurt. */
 export function addMinutes(visits: readonly FreshVisit[]): Visit[] {
   const hurtSince = new Map<number, number>()
-  const hurt = new Set(visits.filter(isHarmed).map(({ visitor }) => visitor))
+  const hurt = collectHarmed(visits)
   const ofHurt: Visit[] = visits.filter(({ visitor }) => hurt.has(visitor))
   for (const [visitor, own] of Map.groupBy(ofHurt, each => each.visitor)) {
     const harms: Visit[] = own.filter(isHarmed)
@@ -54,8 +56,8 @@ export function addMinutes(visits: readonly FreshVisit[]): Visit[] {
   }
   const isHealthy = (each: Visit): boolean =>
     isServed(each) && each.time < (hurtSince.get(each.visitor) ?? Number.POSITIVE_INFINITY)
-  return [...Map.groupBy(visits, scopeOf).values()]
-    .flatMap(own => [...Map.groupBy(own, ({ time }) => Math.floor(time / minSlotMs)).values()])
+  return groupAlike(visits, scopeOf)
+    .flatMap(own => groupAlike(own, ({ time }) => Math.floor(time / minSlotMs)))
     .flatMap(slot => {
       const minutes: number = minSlotMs / 60_000 / slot.length
       return slot.map(each =>
@@ -65,7 +67,7 @@ export function addMinutes(visits: readonly FreshVisit[]): Visit[] {
 }
 
 export function findStrangers(visits: readonly FreshVisit[]): Strangers {
-  const hurt = new Set(visits.filter(isHarmed).map(({ visitor }) => visitor))
+  const hurt = collectHarmed(visits)
   const strangers = new Set<number>()
   if (hurt.size > maxJudged) return strangers
   for (const [visitor, own] of Map.groupBy(
@@ -143,7 +145,7 @@ function findSole(
 ): [visitor: number, share: number][] {
   const newest: number = visits[0]?.time ?? 0
   const recent: Visit[] = visits.filter(({ time }) => newest - time < courseSeconds * 1000)
-  const hurt = new Set(recent.filter(isHarmed).map(({ visitor }) => visitor))
+  const hurt = collectHarmed(recent)
   const others: Visit[] = recent.filter(each => isServed(each) && !hurt.has(each.visitor))
   const ofHurt: Visit[] = recent.filter(({ visitor }) => hurt.has(visitor))
   const requests: number = countRequests(ofHurt)
@@ -162,4 +164,9 @@ function findSole(
   return [...Map.groupBy(ofHurt, each => each.visitor)]
     .filter(([visitor]) => !strangers.has(visitor) || (isAlone && isBusy))
     .map(([visitor, own]) => [visitor, countRequests(own) / requests])
+}
+
+/** The visitors who have had a failed or slow request. */
+function collectHarmed(visits: readonly Visit[]): Set<number> {
+  return new Set(visits.filter(isHarmed).map(({ visitor }) => visitor))
 }

@@ -1,5 +1,6 @@
 /** Thin traffic needs hours to show enough visitors. So a host keeps what each of the last ones has got. This never leaves the host. */
 
+import { groupAlike } from '../../../core/group-alike.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import type { StoredFile } from '../../../probe/files/stored-file.ts'
 import type { Probes } from '../../../probe/probes.ts'
@@ -148,9 +149,7 @@ export async function saveVisits(
   now: number,
 ): Promise<void> {
   // The small pools come first, and leave their unused rows to the others.
-  const pools: Visit[][] = [...Map.groupBy(visits, scopeOf).values()].sort(
-    (one, other) => one.length - other.length,
-  )
+  const pools: Visit[][] = groupAlike(visits, scopeOf).sort((one, other) => one.length - other.length)
   const weigh = (own: readonly Visit[]): number => (own.some(isHarmed) ? weightOfHarm : 1)
   let weights: number = pools.reduce((sum, own) => sum + weigh(own), 0)
   const kept: Visit[] = []

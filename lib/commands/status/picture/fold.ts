@@ -66,7 +66,7 @@ export function fold({ vips, directors, services }: Picture, room: Room): Folded
   const leading = new Set([1, 2, 3].map(fault => sorted.find(group => faultsOf(group).includes(fault))))
   const groups = sorted.toSorted((one, other) => Number(leading.has(other)) - Number(leading.has(one)))
   // Beside a fault, healthy services would only distract.
-  const quiet = troubled.length > 0 ? [] : [...well, ...unchecked].map(each => [each] as const)
+  const quiet = troubled.length > 0 ? [] : [...well, ...unchecked].map((each): [ServiceRow] => [each])
   const shown: FoldedService[] = []
   const listed = new Set<ServiceRow>()
   let lines = 0

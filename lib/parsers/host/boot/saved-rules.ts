@@ -2,7 +2,17 @@
 
 import { parseIptablesSave } from '../../firewall/parse-iptables.ts'
 import { nameProtocol } from '../../firewall/protocols.ts'
-import type { Action, Base, Chain, Condition, Hook, Range, Rule, Ruleset } from '../../firewall/ruleset.ts'
+import {
+  type Action,
+  type Base,
+  type Chain,
+  type Condition,
+  type Hook,
+  type Range,
+  type Rule,
+  type Ruleset,
+  unknown,
+} from '../../firewall/ruleset.ts'
 
 /** The chains of iptables by their tables, each with its policy and its rules. */
 type Tables = Map<string, Map<string, { policy: string; rules: string[] }>>
@@ -147,7 +157,7 @@ function readRule(text: string): Rule {
     if (port !== undefined) actions.push({ do: 'redirect', to: `port ${port}` })
     if (masks !== undefined) actions.push({ do: 'source' })
     if (other === undefined) continue
-    conditions.push({ on: 'unknown' })
+    conditions.push(unknown)
     if (/\b(?:vmap|jump|goto|reject|queue|[ds]nat|masquerade|redirect|mark set)\b/.test(other))
       actions.push({ do: 'unknown' })
   }
@@ -162,12 +172,12 @@ function readLayer(layer: string): Condition[] {
 function readCondition(field: string, text: string): Condition {
   const values: string[] = text.replace(/[()"]/g, '').split(',').filter(Boolean)
   const on = fields[field]
-  if (/[@$]/.test(text) || field === 'type') return { on: 'unknown' }
+  if (/[@$]/.test(text) || field === 'type') return unknown
   if (on !== undefined) return { on, values: on === 'protocol' ? values.map(nameProtocol) : values }
   const ranges = values.map((each): Range => {
     const [from = Number.NaN, to = from] = each.split('-').map(port => services[port] ?? Number(port))
     return [from, to]
   })
-  if (!ranges.flat().every(Number.isInteger)) return { on: 'unknown' }
+  if (!ranges.flat().every(Number.isInteger)) return unknown
   return { on: field === 'dport' ? 'port' : 'source port', ranges }
 }

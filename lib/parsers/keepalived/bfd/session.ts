@@ -3,7 +3,7 @@ import type { Mark } from '../../../core/mark.ts'
 import type { BlockDraft, Value, Written } from '../keyword.ts'
 import { nameOf, quoted } from '../report.ts'
 import type { Statement, Word } from '../tree.ts'
-import { inBlock, oneWord, refuseLine, takeNumber } from '../value.ts'
+import { oneWord, readReverse, refuseLine, takeNumber } from '../value.ts'
 import { readSocketAddress, type SocketAddress } from '../values/address.ts'
 import { readInt } from '../values/numbers.ts'
 
@@ -49,20 +49,21 @@ export const neighbour = oneWord<SessionDraft>('an IP address', (draft, word, ke
 
 export const source = oneWord<SessionDraft>('an IP address', (draft, word, keyword) => {
   const place = readSocketAddress(word)
-  if ('refused' in place) refuseLine(draft, word, `${keyword} ${place.refused}`, `Write: ${keyword} ADDRESS`)
+  if ('refused' in place)
+    refuseLine(draft, word.mark, `${keyword} ${place.refused}`, `Write: ${keyword} ADDRESS`)
   else draft.source = place
 })
 
 /** The VRRP process reads it, and its complaint is that of the others. */
 export const weight: Value<SessionDraft> = {
   expected: 'a number from -253 to 253, and perhaps reverse',
-  take: (draft, { keyword, words: [, word, option] }) => {
+  take: (draft, statement) => {
+    const { keyword } = statement
+    const [, word] = statement.words
     if (word === undefined) return
     const hint = 'Write a number from -253 to 253'
     const value = takeNumber(draft, keyword, word, readInt(word, -253, 253), { strict: true }, hint)
-    if (value === undefined || option === undefined || option.text === 'reverse') return
-    const text = `unknown word ${quoted(option)} after ${keyword}${inBlock(draft)}`
-    draft.report('bfd-value', option.mark, text, 'Write reverse or nothing')
+    if (value !== undefined) readReverse(draft, statement)
   },
 }
 

@@ -1,7 +1,7 @@
 import { decodeBytes } from '../../../core/bytes.ts'
 import type { Mark } from '../../../core/mark.ts'
 import { renderSnippet } from '../../../core/snippet.ts'
-import type { ConfigFiles } from '../sources.ts'
+import { type ConfigFiles, listFiles } from '../sources.ts'
 import { expand } from '../syntax/expand.ts'
 import { columnOf } from '../syntax/text-line.ts'
 import { findForeignPart, findSecretLines } from './secret-lines.ts'
@@ -43,7 +43,7 @@ export function createLines(
   strangers: readonly Mark[],
 ): Lines {
   const unknown = new Map(strangers.map(each => [`${each.line} ${each.file}`, each]))
-  const all = configs.flatMap(({ sources: { main, includes } }) => [main, ...includes.values()].flat())
+  const all = configs.flatMap(({ sources }) => listFiles(sources))
   const texts = new Map(all.map(({ path, text }) => [path, text]))
   const readFile = remember(path => {
     const lines = texts.get(path)?.split('\n') ?? []

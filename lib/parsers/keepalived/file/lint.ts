@@ -6,7 +6,7 @@ import { count, quote } from '../../../core/text.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import { keepFirst } from '../merge.ts'
 import type { fileRules } from '../rules/file.ts'
-import type { SourceFile, Sources } from '../sources.ts'
+import { listFiles, type SourceFile, type Sources } from '../sources.ts'
 import { bufferLimit, withoutReturns } from '../syntax/frames.ts'
 import { findComment } from '../syntax/lex.ts'
 import { type Changes, changesOf } from '../version.ts'
@@ -23,7 +23,7 @@ const unreadable: readonly Rule[] = ['utf-16', 'not-text']
 /** Reports problems in the bytes of the files. It checks each file once, even if several lines include it. */
 export function lintFiles(sources: Sources, version: string): Diagnostic[] {
   const changes = changesOf(version)
-  const files = [sources.main, ...sources.includes.values()].flat().filter(({ status }) => status === 'read')
+  const files = listFiles(sources).filter(({ status }) => status === 'read')
   return [
     ...sources.main.filter(({ status }) => status === 'executable').map(describeExecutable),
     ...keepFirst(files, ({ identity }) => identity).flatMap(file => lintFile(file, changes)),

@@ -5,7 +5,7 @@ import { decodeBytes, encodeBytes } from '../../../core/bytes.ts'
 import { findLookalikes, type Lookalike, writeFix } from '../../../core/lookalike.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import type { Diagnostic } from '../diagnostic.ts'
-import type { SourceFile, Sources } from '../sources.ts'
+import { mapFiles, type SourceFile, type Sources } from '../sources.ts'
 import { findComment } from '../syntax/lex.ts'
 import { findSecret } from './secrets.ts'
 
@@ -125,11 +125,10 @@ export function blamePasted(
     })
     return { ...file, text: lines.join('\n') }
   }
-  const main: SourceFile[] = sources.main.map(correct)
-  const includes = new Map([...sources.includes].map(([key, files]) => [key, files.map(correct)]))
+  const correctedSources: Sources = mapFiles(sources, correct)
   if (suspects.size === 0) return diagnostics
   const placeOf = ({ mark }: Diagnostic): string => `${mark?.file}:${mark?.line}`
-  const remaining = new Set(diagnose({ main, includes }).map(each => each.rule + placeOf(each)))
+  const remaining = new Set(diagnose(correctedSources).map(each => each.rule + placeOf(each)))
   const caused = new Set(diagnostics.filter(each => !remaining.has(each.rule + placeOf(each))))
   // A lookalike in a name is probably innocent, unless a problem points at it.
   const likely = new Set(suspects.values().filter(({ pasted }) => pasted.rule ?? isStructure(pasted)))

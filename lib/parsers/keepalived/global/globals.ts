@@ -46,18 +46,18 @@ function toModel(draft: GlobalDraft, version: string): GlobalModel {
     vrrpStrict: draft.strict?.value === true,
     vrrpVersion: draft.version?.value === 3 ? 3 : 2,
     scriptSecurity: draft.security !== undefined,
-    ...(draft.scriptUser === undefined ? {} : { scriptUser: draft.scriptUser }),
+    ...(draft.scriptUser && { scriptUser: draft.scriptUser }),
     syncDaemon: draft.syncDaemon,
-    ...(draft.timeouts === undefined ? {} : { timeouts: draft.timeouts }),
+    ...(draft.timeouts && { timeouts: draft.timeouts }),
     nftablesIpvsStart: draft.nftablesIpvs ? draft.nftablesStart?.value : undefined,
     netNamespace: draft.netNamespace?.value,
-    ...(draft.instance === undefined ? {} : { instance: draft.instance.value }),
+    ...(draft.instance && { instance: draft.instance.value }),
     ipvsNamespace: draft.ipvsNamespace?.value,
     ...(draft.startupDelay === undefined && draft.delayAfterBoot === undefined
       ? {}
       : { delays: { startup: draft.startupDelay?.value, afterBoot: draft.delayAfterBoot?.value } }),
     dynamicInterfaces: draft.dynamicInterfaces === true,
     multicastGroups: draft.multicastGroups ?? {},
-    ...(draft.vmacPrefix === undefined ? {} : { vmacPrefix: draft.vmacPrefix.value }),
+    ...(draft.vmacPrefix && { vmacPrefix: draft.vmacPrefix.value }),
   }
 }

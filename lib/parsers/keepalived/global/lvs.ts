@@ -1,13 +1,18 @@
 import { parseAddress } from '../../../core/address.ts'
 import { countBytes } from '../../../core/bytes.ts'
+import { getOwn } from '../../../core/own-value.ts'
 import type { Value } from '../keyword.ts'
 import type { SyncDaemon } from '../model.ts'
 import { quoted, type Report, valueMark } from '../report.ts'
 import type { Word } from '../tree.ts'
+import { refuseLine } from '../value.ts'
 import { readUnsigned } from '../values/numbers.ts'
 import { noteSince } from '../version.ts'
 import type { GlobalDraft } from './draft.ts'
 import { multicastFamily } from './values.ts'
+
+/** Problems of lvs_sync_daemon and lvs_timeouts share this rule. */
+const rule = 'sync-daemon-option'
 
 /** 31 days */
 const timeoutMax = 2_678_400
@@ -25,20 +30,16 @@ export const syncDaemon: Value<GlobalDraft> = {
   expected: 'an interface, and perhaps inst, id, maxlen, port, ttl and group, each with its value',
   take: (draft, { keyword, words: [head, device, ...options] }) => {
     const { report } = draft
-    if (device === undefined) {
-      const text = `${keyword} has no interface: keepalived ignores this line`
-      report('sync-daemon-option', head.mark, text, `Write: ${keyword} eth0 VI_1`)
-      return false
-    }
+    const example = `Write: ${keyword} eth0 VI_1`
+    if (device === undefined)
+      return refuseLine(draft, head.mark, `${keyword} has no interface`, example, rule)
     if (options.length === 0 && !report.changes.has('readsSyncInstance')) {
-      const text = `${keyword} needs an instance ${noteSince('readsSyncInstance')}: keepalived ignores this line`
-      report('sync-daemon-option', head.mark, text, `Write: ${keyword} eth0 VI_1`)
-      return false
+      const problem = `${keyword} needs an instance ${noteSince('readsSyncInstance')}`
+      return refuseLine(draft, head.mark, problem, example, rule)
     }
     if (countBytes(device.text) > 15) {
-      const text = `interface name ${quoted(device)} is too long (${keyword}): keepalived ignores this line`
-      report('sync-daemon-option', device.mark, text, 'Use at most 15 characters')
-      return false
+      const problem = `interface name ${quoted(device)} is too long (${keyword})`
+      return refuseLine(draft, device.mark, problem, 'Use at most 15 characters', rule)
     }
     const value = { interface: device.text, ...readOptions(options, report) }
     draft.syncDaemon = { value, mark: device.mark }
@@ -53,10 +54,10 @@ function readOptions(words: readonly Word[], report: Report): Options {
   for (let at = 0; at < words.length; at++) {
     const [word, value] = [words[at], words[at + 1]]
     if (word === undefined) break
-    const range = Object.hasOwn(numbers, word.text) ? numbers[word.text] : undefined
+    const range = getOwn(numbers, word.text)
     if ((range !== undefined ? at === 0 : word.text === 'inst') && !report.changes.has('readsSyncInstance')) {
       const text = `keepalived ${noteSince('readsSyncInstance')} expects the name of the instance, not ${quoted(word)} (lvs_sync_daemon)`
-      report('sync-daemon-option', word.mark, text, 'Write: lvs_sync_daemon eth0 VI_1')
+      report(rule, word.mark, text, 'Write: lvs_sync_daemon eth0 VI_1')
       if (at++ === 0) read.instance = word.text
       continue
     }
@@ -69,13 +70,12 @@ function readOptions(words: readonly Word[], report: Report): Options {
       if (read.instance === undefined) read.instance = value?.text
       else
         report(
-          'sync-daemon-option',
+          rule,
           word.mark,
           'lvs_sync_daemon has a second instance: keepalived ignores it',
           'Write one instance',
         )
-    } else if (value === undefined)
-      report('sync-daemon-option', word.mark, `${word.text} has no value (lvs_sync_daemon)`)
+    } else if (value === undefined) report(rule, word.mark, `${word.text} has no value (lvs_sync_daemon)`)
     else if (range !== undefined) readNumber(word, value, range, read, report)
     else readGroup(value, read, report)
   }
@@ -93,7 +93,7 @@ function readNumber(
   if (value !== undefined) Object.assign(read, { [name]: value })
   if (problem === undefined) return
   const text = `${name} ${problem}: keepalived ignores it (lvs_sync_daemon)`
-  report('sync-daemon-option', word.mark, text, `Write ${name} with a number from ${min} to ${max}`)
+  report(rule, word.mark, text, `Write ${name} with a number from ${min} to ${max}`)
 }
 
 function readGroup(word: Word, read: Options, report: Report): void {
@@ -101,7 +101,7 @@ function readGroup(word: Word, read: Options, report: Report): void {
   if (address !== undefined && multicastFamily(address.text) !== undefined) read.group = address.text
   if (multicastFamily(word.text) !== undefined) return
   const text = `group ${quoted(word)} is not a multicast address: keepalived ignores it (lvs_sync_daemon)`
-  report('sync-daemon-option', word.mark, text, 'Write a multicast address, such as 224.0.0.81')
+  report(rule, word.mark, text, 'Write a multicast address, such as 224.0.0.81')
 }
 
 /** Reads the older forms without `inst` and `id`: `IF INSTANCE` and `IF INSTANCE ID`. */
@@ -112,7 +112,7 @@ function readOldForm(at: number, word: Word, read: Options, report: Report): voi
   }
   if (at > 1) {
     const text = `unknown word ${quoted(word)} (lvs_sync_daemon)`
-    report('sync-daemon-option', word.mark, text, 'Use inst, id, maxlen, port, ttl and group')
+    report(rule, word.mark, text, 'Use inst, id, maxlen, port, ttl and group')
     return
   }
   const { value, problem } = readUnsigned(word, 0, 255)
@@ -121,7 +121,7 @@ function readOldForm(at: number, word: Word, read: Options, report: Report): voi
     problem === undefined
       ? `id is missing before ${value} (lvs_sync_daemon)`
       : `id ${problem}: keepalived uses the virtual_router_id (lvs_sync_daemon)`
-  report('sync-daemon-option', word.mark, text, 'Write id before the number')
+  report(rule, word.mark, text, 'Write id before the number')
 }
 
 /** `lvs_timeouts tcp N tcpfin N udp N` */
@@ -131,9 +131,8 @@ export const timeouts: Value<GlobalDraft> = {
     const { report } = draft
     const words = statement.words.slice(1)
     if (words.length < 2) {
-      const text = 'lvs_timeouts has no value: keepalived ignores this line'
       const hint = 'Write: lvs_timeouts tcp 900 tcpfin 120 udp 300'
-      report('sync-daemon-option', valueMark(statement), text, hint)
+      refuseLine(draft, valueMark(statement), 'lvs_timeouts has no value', hint, rule)
       return
     }
     for (let at = 0; at < words.length; at++) {
@@ -141,7 +140,7 @@ export const timeouts: Value<GlobalDraft> = {
       if (word === undefined) break
       if (!['tcp', 'tcpfin', 'udp'].includes(word.text)) {
         const text = `unknown word ${quoted(word)} (lvs_timeouts)`
-        report('sync-daemon-option', word.mark, text, 'Use tcp, tcpfin and udp')
+        report(rule, word.mark, text, 'Use tcp, tcpfin and udp')
         continue
       }
       at++
@@ -152,7 +151,7 @@ export const timeouts: Value<GlobalDraft> = {
       const problem = reading === undefined ? 'has no value' : reading.problem
       if (problem === undefined) continue
       const text = `${word.text} ${problem}: keepalived ignores it (lvs_timeouts)`
-      report('sync-daemon-option', (value ?? word).mark, text, `Write seconds, from 0 to ${timeoutMax}`)
+      report(rule, (value ?? word).mark, text, `Write seconds, from 0 to ${timeoutMax}`)
     }
   },
 }

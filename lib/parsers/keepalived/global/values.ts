@@ -4,14 +4,21 @@ import { countBytes } from '../../../core/bytes.ts'
 import { quote } from '../../../core/text.ts'
 import type { Value } from '../keyword.ts'
 import { endOf, quoted, valueMark } from '../report.ts'
-import { oneWord, onOff, refuseWord, takeNumber } from '../value.ts'
+import { oneWord, onOff, refuseLine, refuseWord, takeNumber } from '../value.ts'
 import { parseSocketAddress } from '../values/address.ts'
 import { readBoolean, readInt, readUnsigned, signedMax, unsignedMax } from '../values/numbers.ts'
-import { accountBehind, accountIn, readScript, refuseScript, runAs } from '../values/scripts.ts'
+import {
+  accountBehind,
+  accountIn,
+  quotedProgram,
+  readScript,
+  refuseScript,
+  runAs,
+} from '../values/scripts.ts'
 import type { GlobalDraft } from './draft.ts'
 
 export const startScript: Value<GlobalDraft> = {
-  expected: 'a program with its arguments, in double quotes',
+  expected: quotedProgram,
   take: (draft, statement) => {
     const script = readScript(statement)
     if (!('problem' in script)) draft.scripts.push({ ...script, ...runAs(accountBehind(statement)) })
@@ -42,8 +49,8 @@ export function multicastGroup(family: 4 | 6): Value<GlobalDraft> {
     (draft, word, keyword) => {
       const address = parseSocketAddress(word.text)
       if (multicastFamily(word.text) !== family || address === undefined) {
-        const text = `${keyword} ${quoted(word)} is not an IPv${family} multicast address: keepalived ignores this line`
-        draft.report('multicast-group', word.mark, text, `Write: ${keyword} ${example}`)
+        const problem = `${keyword} ${quoted(word)} is not an IPv${family} multicast address`
+        refuseLine(draft, word.mark, problem, `Write: ${keyword} ${example}`, 'multicast-group')
         return
       }
       if (family === 6 && !/^ff[0-9a-f]2:/.test(address.text)) {
@@ -195,13 +202,8 @@ export const umask: Value<GlobalDraft> = {
     if (word === undefined) return
     const text = [word, ...others].map(each => each.text).join('')
     if ((others.length === 0 && isMask(text)) || (!/^\d/.test(text) && bits.test(text))) return
-    const sentence = `${keyword} ${quote(text, 20)} is not a file mode mask: keepalived ignores this line`
-    draft.report(
-      'global-value',
-      word.mark,
-      sentence,
-      'Write a number such as 0177, or bits such as IWGRP|IWOTH',
-    )
+    const problem = `${keyword} ${quote(text, 20)} is not a file mode mask`
+    refuseLine(draft, word.mark, problem, 'Write a number such as 0177, or bits such as IWGRP|IWOTH')
   },
 }
 

@@ -7,11 +7,11 @@ import {
   source,
   weight,
 } from '../bfd/session.ts'
-import type { Keyword, Keywords, RootKeywords } from '../keyword.ts'
+import { exitsWithout, type Keyword, type Keywords, type RootKeywords } from '../keyword.ts'
 import { block } from '../reader.ts'
 import { milliseconds, onOff, signed, whole } from '../value.ts'
 
-const hopLimit: Keyword<SessionDraft> = { missing: 'exits', value: whole(1, 255, 'ttl'), strict: true }
+const hopLimit: Keyword<SessionDraft> = exitsWithout(whole(1, 255, 'ttl'), { strict: true })
 
 /**
  * Keywords of a bfd_instance: init_bfd_keywords() of keepalived's bfd_parser.c. The VRRP and the checker
@@ -19,19 +19,19 @@ const hopLimit: Keyword<SessionDraft> = { missing: 'exits', value: whole(1, 255,
  * neighbor_ip is missing, it crashes (SIGSEGV), even with -t.
  */
 const session: Keywords<SessionDraft> = {
-  source_ip: { missing: 'exits', value: source },
-  neighbor_ip: { missing: 'exits', value: neighbour },
-  neighbour_ip: { missing: 'exits', value: neighbour },
-  min_rx: { missing: 'exits', value: milliseconds(1), strict: true },
-  min_tx: { missing: 'exits', value: milliseconds(1), strict: true },
-  idle_tx: { missing: 'exits', value: milliseconds(1000), strict: true },
-  multiplier: { missing: 'exits', value: whole(1, 255), strict: true },
+  source_ip: exitsWithout(source),
+  neighbor_ip: exitsWithout(neighbour),
+  neighbour_ip: exitsWithout(neighbour),
+  min_rx: exitsWithout(milliseconds(1), { strict: true }),
+  min_tx: exitsWithout(milliseconds(1), { strict: true }),
+  idle_tx: exitsWithout(milliseconds(1000), { strict: true }),
+  multiplier: exitsWithout(whole(1, 255), { strict: true }),
   passive: {},
   ttl: hopLimit,
   hoplimit: hopLimit,
-  max_hops: { missing: 'exits', value: signed(-1, 255, 'hops'), strict: true },
+  max_hops: exitsWithout(signed(-1, 255, 'hops'), { strict: true }),
   multihop: { since: '2.2.8', value: onOff() },
-  weight: { missing: 'exits', value: weight },
+  weight: exitsWithout(weight),
   vrrp: {},
   checker: {},
 }

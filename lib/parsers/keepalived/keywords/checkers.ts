@@ -1,4 +1,4 @@
-import type { Keyword, Keywords } from '../keyword.ts'
+import { exitsWithout, ignoredWithout, type Keyword, type Keywords } from '../keyword.ts'
 import { block } from '../reader.ts'
 import { flag, oneOf, onOff, seconds, text, timerMax, whole } from '../value.ts'
 import { unsignedMax } from '../values/numbers.ts'
@@ -33,23 +33,22 @@ import type { CheckerDraft, RealServerDraft, TimingDraft } from '../virtual-serv
  * 2.2.7.
  */
 export const intervals: Keywords<TimingDraft> = {
-  delay_before_retry: { missing: 'exits', value: seconds(0, timerMax, 'delayBeforeRetry') },
-  warmup: { missing: 'exits', value: seconds(0, timerMax, 'warmup') },
-  delay_loop: { missing: 'exits', value: seconds(0.000001, timerMax, 'delayLoop') },
+  delay_before_retry: exitsWithout(seconds(0, timerMax, 'delayBeforeRetry')),
+  warmup: exitsWithout(seconds(0, timerMax, 'warmup')),
+  delay_loop: exitsWithout(seconds(0.000001, timerMax, 'delayLoop')),
 }
 
 /** How long a connection may take. */
-export const connectTimeout: Keyword<TimingDraft> = {
-  missing: 'exits',
-  value: seconds(0.000001, unsignedMax / 1_000_000, 'timeout'),
-}
+export const connectTimeout: Keyword<TimingDraft> = exitsWithout(
+  seconds(0.000001, unsignedMax / 1_000_000, 'timeout'),
+)
 
 /**
  * Keywords of all checkers except FILE_CHECK and BFD_CHECK: install_checker_common_keywords() of keepalived's
  * check_api.c.
  */
 const common: Keywords<CheckerDraft> = {
-  retry: { missing: 'exits', value: whole(0, unsignedMax, 'retry') },
+  retry: exitsWithout(whole(0, unsignedMax, 'retry')),
   ...intervals,
   alpha: { value: onOff('alpha') },
   log_all_failures: { value: onOff() },
@@ -57,21 +56,21 @@ const common: Keywords<CheckerDraft> = {
 
 /** Keywords of checkers that open connections. */
 const connection: Keywords<CheckerDraft> = {
-  connect_ip: { missing: 'exits', value: connectIp },
-  connect_port: { missing: 'exits', value: whole(1, 65_535, 'port') },
-  bindto: { missing: 'exits', value: bindTo },
-  bind_port: { missing: 'exits', value: whole(1, 65_535, 'bindPort') },
-  bind_if: { missing: 'exits', value: bindInterface },
+  connect_ip: exitsWithout(connectIp),
+  connect_port: exitsWithout(whole(1, 65_535, 'port')),
+  bindto: exitsWithout(bindTo),
+  bind_port: exitsWithout(whole(1, 65_535, 'bindPort')),
+  bind_if: exitsWithout(bindInterface),
   connect_timeout: connectTimeout,
-  fwmark: { missing: 'exits', value: whole(0, unsignedMax, 'fwmark') },
+  fwmark: exitsWithout(whole(0, unsignedMax, 'fwmark')),
   ...common,
 }
 
 const url: Keywords<UrlDraft> = {
-  path: { missing: 'exits', value: text('path') },
-  digest: { missing: 'exits', repeated: 'all', value: digest },
+  path: exitsWithout(text('path')),
+  digest: exitsWithout(digest, { repeated: 'all' }),
   status_code: { repeated: 'all', value: statusCodes },
-  virtualhost: { missing: 'ignored', value: text('virtualHost') },
+  virtualhost: ignoredWithout(text('virtualHost')),
   regex: {
     value: {
       take: draft => {
@@ -90,16 +89,11 @@ const url: Keywords<UrlDraft> = {
 const http: Keywords<CheckerDraft> = {
   ...connection,
   /** The name of `retry` before 2.0.0. */
-  nb_get_retry: {
-    missing: 'exits',
-    deprecated: 'Write retry',
-    as: 'retry',
-    value: whole(0, unsignedMax, 'retry'),
-  },
-  virtualhost: { missing: 'ignored', value: text('virtualHost') },
-  http_protocol: { missing: 'ignored', value: oneOf(['1.0', '1.0c', '1.0C', '1.1'], 'protocol') },
+  nb_get_retry: exitsWithout(whole(0, unsignedMax, 'retry'), { deprecated: 'Write retry', as: 'retry' }),
+  virtualhost: ignoredWithout(text('virtualHost')),
+  http_protocol: ignoredWithout(oneOf(['1.0', '1.0c', '1.0C', '1.1'], 'protocol')),
   enable_sni: { value: onOff('sni') },
-  sni_name: { missing: 'exits', since: '2.4.4', value: text('sniName') },
+  sni_name: exitsWithout(text('sniName'), { since: '2.4.4' }),
   fast_recovery: { value: onOff() },
   url: block(url, openUrl, closeUrl),
 }
@@ -114,35 +108,35 @@ const https: Keywords<CheckerDraft> = {
 const misc: Keywords<CheckerDraft> = {
   ...common,
   misc_path: { value: miscPath },
-  misc_timeout: { missing: 'exits', value: whole(0, 4294, takeMiscTimeout) },
+  misc_timeout: exitsWithout(whole(0, 4294, takeMiscTimeout)),
   misc_dynamic: { value: flag('dynamic') },
-  user: { missing: 'ignored', value: text(undefined, 2) },
+  user: ignoredWithout(text(undefined, 2)),
 }
 
 const smtp: Keywords<CheckerDraft> = {
-  helo_name: { missing: 'ignored', value: text('helo') },
+  helo_name: ignoredWithout(text('helo')),
   ...connection,
   host: block(connection, openHost, closeHost),
 }
 
 const udp: Keywords<CheckerDraft> = {
   ...connection,
-  payload: { since: '2.2.0', missing: 'ignored', value: hexadecimal(/^[\s0-9A-Fa-f]+$/, 'payload') },
+  payload: ignoredWithout(hexadecimal(/^[\s0-9A-Fa-f]+$/, 'payload'), { since: '2.2.0' }),
   /** `x` stands for any digit. */
   require_reply: { value: hexadecimal(/^[\s0-9A-Fa-fXx]+$/, 'reply') },
-  min_reply_length: { since: '2.2.0', missing: 'exits', value: whole(0, 65_535, 'minimum'), strict: true },
-  max_reply_length: { since: '2.2.0', missing: 'exits', value: whole(0, 65_535, 'maximum'), strict: true },
+  min_reply_length: exitsWithout(whole(0, 65_535, 'minimum'), { since: '2.2.0', strict: true }),
+  max_reply_length: exitsWithout(whole(0, 65_535, 'maximum'), { since: '2.2.0', strict: true }),
 }
 
 const dns: Keywords<CheckerDraft> = {
   ...connection,
-  type: { missing: 'exits', value: dnsType },
-  name: { missing: 'exits', repeated: 'all', value: dnsName },
+  type: exitsWithout(dnsType),
+  name: exitsWithout(dnsName, { repeated: 'all' }),
 }
 
 const file: Keywords<CheckerDraft> = {
-  track_file: { missing: 'exits', value: trackedFile },
-  weight: { missing: 'ignored', value: fileWeight },
+  track_file: exitsWithout(trackedFile),
+  weight: ignoredWithout(fileWeight),
 }
 
 const bfd: Keywords<CheckerDraft> = {

@@ -16,7 +16,7 @@ import {
   startScript,
   umask,
 } from '../global/values.ts'
-import type { Keywords, RootKeywords } from '../keyword.ts'
+import { exitsWithout, ignoredWithout, type Keywords, type RootKeywords } from '../keyword.ts'
 import { block } from '../reader.ts'
 import {
   flag,
@@ -32,21 +32,17 @@ import {
 } from '../value.ts'
 import { signedMax, unsignedMax } from '../values/numbers.ts'
 
-const processName = { missing: 'exits', value: shortName() } as const
-const processPriority = { missing: 'ignored', value: signed(-20, 19) } as const
-const realtimePriority = { missing: 'ignored', value: signed(1, 99), strict: true } as const
-const affinity = { missing: 'ignored', value: processors } as const
-const realtimeLimit = { missing: 'exits', value: whole(1, unsignedMax) } as const
-const buffers = { missing: 'ignored', value: whole(0, unsignedMax) } as const
-const garpInterval = {
-  missing: 'exits',
-  value: seconds(0.000001, 4294.967295),
-  zeroIsUsual: true,
-} as const
-const fifo = { missing: 'ignored', repeated: 'first', value: text() } as const
-const script = { missing: 'ignored', repeated: 'first', value: startScript } as const
-const path = { missing: 'ignored', value: single(text<GlobalDraft>()) } as const
-const statsInterval = { missing: 'exits', since: '2.3.0', value: seconds(0.001, 30) } as const
+const processName = exitsWithout(shortName())
+const processPriority = ignoredWithout(signed(-20, 19))
+const realtimePriority = ignoredWithout(signed(1, 99), { strict: true })
+const affinity = ignoredWithout(processors)
+const realtimeLimit = exitsWithout(whole(1, unsignedMax))
+const buffers = ignoredWithout(whole(0, unsignedMax))
+const garpInterval = exitsWithout(seconds(0.000001, 4294.967295), { zeroIsUsual: true })
+const fifo = ignoredWithout(text(), { repeated: 'first' })
+const script = ignoredWithout(startScript, { repeated: 'first' })
+const path = ignoredWithout(single(text<GlobalDraft>()))
+const statsInterval = exitsWithout(seconds(0.001, 30), { since: '2.3.0' })
 
 /**
  * Keywords of global_defs: init_global_keywords() of keepalived's global_parser.c. Debian builds 2.2.7 without
@@ -61,25 +57,25 @@ const globalDefinitions: Keywords<GlobalDraft> = {
   lvs_process_name: processName,
   bfd_process_name: processName,
   use_symlink_paths: { since: '2.3.0', value: onOff() },
-  router_id: { missing: 'ignored', value: text('routerId') },
-  notification_email_from: { missing: 'ignored', value: text() },
-  smtp_server: { missing: 'exits', value: smtpServer },
+  router_id: ignoredWithout(text('routerId')),
+  notification_email_from: ignoredWithout(text()),
+  smtp_server: exitsWithout(smtpServer),
   smtp_helo_name: {},
-  smtp_connect_timeout: { missing: 'exits', value: whole(0, 4294), zeroIsOne: true },
+  smtp_connect_timeout: exitsWithout(whole(0, 4294), { zeroIsOne: true }),
   notification_email: { shape: 'values', value: emailAddresses },
   smtp_alert: { value: onOff() },
   startup_script: { since: '2.1.0', ...script },
-  startup_script_timeout: { since: '2.1.0', missing: 'ignored', value: whole(1, 1000) },
+  startup_script_timeout: ignoredWithout(whole(1, 1000), { since: '2.1.0' }),
   shutdown_script: { since: '2.1.0', ...script },
-  shutdown_script_timeout: { since: '2.1.0', missing: 'ignored', value: whole(1, 1000) },
+  shutdown_script_timeout: ignoredWithout(whole(1, 1000), { since: '2.1.0' }),
   max_auto_priority: { since: '2.1.0', value: signed(-1, 99) },
-  min_auto_priority_delay: { since: '2.1.0', missing: 'ignored', value: signed(1, 10_000_000) },
+  min_auto_priority_delay: ignoredWithout(signed(1, 10_000_000), { since: '2.1.0' }),
   smtp_alert_vrrp: { value: onOff() },
   smtp_alert_checker: { value: onOff() },
   checker_log_all_failures: { value: onOff() },
   dynamic_interfaces: { value: dynamicInterfaces },
   no_email_faults: {},
-  default_interface: { missing: 'ignored', value: text() },
+  default_interface: ignoredWithout(text()),
   disable_local_igmp: { since: '2.2.0' },
   v3_checksum_as_v2: { since: '2.2.8' },
   lvs_timeouts: { value: timeouts },
@@ -87,15 +83,15 @@ const globalDefinitions: Keywords<GlobalDraft> = {
   lvs_flush_on_stop: { since: '2.2.0', value: oneOf(['VS']) },
   lvs_flush_onstop: { value: oneOf(['VS']) },
   lvs_sync_daemon: { repeated: 'first', value: syncDaemon },
-  vrrp_mcast_group4: { missing: 'exits', value: multicastGroup(4) },
-  vrrp_mcast_group6: { missing: 'exits', value: multicastGroup(6) },
-  vrrp_garp_master_delay: { missing: 'exits', value: whole(0, 4294) },
-  vrrp_garp_master_repeat: { missing: 'exits', value: whole(0, unsignedMax), zeroIsOne: true },
-  vrrp_garp_master_refresh: { missing: 'exits', value: whole(0, unsignedMax) },
-  vrrp_garp_master_refresh_repeat: { missing: 'exits', value: whole(0, unsignedMax), zeroIsOne: true },
-  vrrp_garp_lower_prio_delay: { missing: 'exits', value: whole(0, 4294) },
-  vrrp_garp_lower_prio_repeat: { missing: 'exits', value: whole(0, signedMax) },
-  vrrp_down_timer_adverts: { since: '2.2.3', missing: 'exits', value: whole(1, 100) },
+  vrrp_mcast_group4: exitsWithout(multicastGroup(4)),
+  vrrp_mcast_group6: exitsWithout(multicastGroup(6)),
+  vrrp_garp_master_delay: exitsWithout(whole(0, 4294)),
+  vrrp_garp_master_repeat: exitsWithout(whole(0, unsignedMax), { zeroIsOne: true }),
+  vrrp_garp_master_refresh: exitsWithout(whole(0, unsignedMax)),
+  vrrp_garp_master_refresh_repeat: exitsWithout(whole(0, unsignedMax), { zeroIsOne: true }),
+  vrrp_garp_lower_prio_delay: exitsWithout(whole(0, 4294)),
+  vrrp_garp_lower_prio_repeat: exitsWithout(whole(0, signedMax)),
+  vrrp_down_timer_adverts: exitsWithout(whole(1, 100), { since: '2.2.3' }),
   vrrp_garp_interval: garpInterval,
   vrrp_gna_interval: garpInterval,
   vrrp_min_garp: { value: onOff() },
@@ -103,10 +99,10 @@ const globalDefinitions: Keywords<GlobalDraft> = {
   vrrp_vmac_garp_intvl: { since: '2.2.0', deprecated: 'Write vrrp_garp_extra_if', value: garpInterfaces(1) },
   vrrp_lower_prio_no_advert: { value: onOff() },
   vrrp_higher_prio_send_advert: { value: onOff() },
-  vrrp_version: { missing: 'exits', value: signed(2, 3, 'version'), strict: true },
+  vrrp_version: exitsWithout(signed(2, 3, 'version'), { strict: true }),
   vrrp_iptables: { deprecated: 'Write nftables', as: 'nftables', value: text() },
   nftables: { repeated: 'first', value: nftablesTable },
-  nftables_priority: { missing: 'exits', value: signed(-signedMax - 1, signedMax) },
+  nftables_priority: exitsWithout(signed(-signedMax - 1, signedMax)),
   nftables_ifindex: {},
   vrrp_check_unicast_src: {},
   vrrp_skip_check_adv_addr: { value: lateSwitch() },
@@ -118,13 +114,11 @@ const globalDefinitions: Keywords<GlobalDraft> = {
   vrrp_rlimit_rttime: { since: '2.1.0', ...realtimeLimit },
   vrrp_rlimit_rtime: realtimeLimit,
   nftables_ipvs: { since: '2.2.2', repeated: 'first', value: nftablesForIpvs },
-  nftables_ipvs_priority: { since: '2.2.2', missing: 'exits', value: signed(-signedMax - 1, signedMax) },
-  nftables_ipvs_start_fwmark: {
+  nftables_ipvs_priority: exitsWithout(signed(-signedMax - 1, signedMax), { since: '2.2.2' }),
+  nftables_ipvs_start_fwmark: exitsWithout(whole(1, unsignedMax, 'nftablesStart'), {
     since: '2.2.2',
-    missing: 'exits',
-    value: whole(1, unsignedMax, 'nftablesStart'),
     strict: true,
-  },
+  }),
   nftables_counters: {},
   notify_fifo: fifo,
   notify_fifo_script: script,
@@ -146,7 +140,7 @@ const globalDefinitions: Keywords<GlobalDraft> = {
   bfd_cpu_affinity: affinity,
   bfd_rlimit_rttime: { since: '2.1.0', ...realtimeLimit },
   bfd_rlimit_rtime: realtimeLimit,
-  snmp_socket: { missing: 'ignored', repeated: 'first', value: single(text()) },
+  snmp_socket: ignoredWithout(single(text()), { repeated: 'first' }),
   enable_traps: {},
   enable_snmp_vrrp: {},
   enable_snmp_keepalived: {},
@@ -157,9 +151,9 @@ const globalDefinitions: Keywords<GlobalDraft> = {
   snmp_vs_stats_update_interval: statsInterval,
   snmp_rs_stats_update_interval: statsInterval,
   enable_dbus: {},
-  dbus_service_name: { missing: 'ignored', value: text() },
-  dbus_no_interface_name: { missing: 'ignored', since: '2.3.0', value: text() },
-  script_user: { missing: 'ignored', value: scriptUser },
+  dbus_service_name: ignoredWithout(text()),
+  dbus_no_interface_name: ignoredWithout(text(), { since: '2.3.0' }),
+  script_user: ignoredWithout(scriptUser),
   enable_script_security: { value: flag('security') },
   vrrp_netlink_cmd_rcv_bufs: buffers,
   vrrp_netlink_cmd_rcv_bufs_force: { value: onOff() },
@@ -173,29 +167,25 @@ const globalDefinitions: Keywords<GlobalDraft> = {
   lvs_netlink_monitor_rcv_bufs_force: { value: onOff() },
   rs_init_notifies: { value: onOff() },
   no_checker_emails: { value: onOff() },
-  vrrp_rx_bufs_policy: { missing: 'ignored', value: receiveBuffers },
-  vrrp_rx_bufs_multiplier: { missing: 'ignored', value: single(whole(1, unsignedMax)), strict: true },
-  vrrp_startup_delay: { missing: 'exits', value: seconds(0.001, 4294.967295, 'startupDelay') },
-  vrrp_delay_after_boot: {
-    missing: 'exits',
-    since: '2.4.0',
-    value: seconds(0.001, 4294.967295, 'delayAfterBoot'),
-  },
+  vrrp_rx_bufs_policy: ignoredWithout(receiveBuffers),
+  vrrp_rx_bufs_multiplier: ignoredWithout(single(whole(1, unsignedMax)), { strict: true }),
+  vrrp_startup_delay: exitsWithout(seconds(0.001, 4294.967295, 'startupDelay')),
+  vrrp_delay_after_boot: exitsWithout(seconds(0.001, 4294.967295, 'delayAfterBoot'), { since: '2.4.0' }),
   log_unknown_vrids: {},
   vrrp_owner_ignore_adverts: { since: '2.3.3', value: onOff() },
-  vmac_prefix: { since: '2.2.0', missing: 'exits', repeated: 'first', value: text('vmacPrefix') },
-  vmac_addr_prefix: { since: '2.2.0', missing: 'exits', repeated: 'first', value: text() },
-  umask: { missing: 'exits', value: umask },
-  random_seed: { missing: 'exits', value: whole(0, unsignedMax) },
+  vmac_prefix: exitsWithout(text('vmacPrefix'), { since: '2.2.0', repeated: 'first' }),
+  vmac_addr_prefix: exitsWithout(text(), { since: '2.2.0', repeated: 'first' }),
+  umask: exitsWithout(umask),
+  random_seed: exitsWithout(whole(0, unsignedMax)),
   reload_check_config: { since: '2.2.0' },
-  reload_time_file: { since: '2.1.0', missing: 'ignored', value: single(text()) },
+  reload_time_file: ignoredWithout(single(text()), { since: '2.1.0' }),
   reload_repeat: { since: '2.1.0' },
   reload_file: { since: '2.2.0' },
   include_check: { since: '2.2.0', value: includeCheck },
   config_save_dir: { since: '2.2.3', missing: 'exits' },
-  tmp_config_directory: { since: '2.2.0', missing: 'ignored', repeated: 'first', value: text() },
+  tmp_config_directory: ignoredWithout(text(), { since: '2.2.0', repeated: 'first' }),
   data_use_instance: { since: '2.2.3', value: onOff() },
-  json_version: { missing: 'ignored', since: '2.2.8', value: whole(1, 2), strict: true },
+  json_version: ignoredWithout(whole(1, 2), { since: '2.2.8', strict: true }),
   iproute_usr_dir: { ...path, since: '2.3.2' },
   iproute_etc_dir: { ...path, since: '2.3.2' },
   state_dump_file: { ...path, since: '2.3.3' },

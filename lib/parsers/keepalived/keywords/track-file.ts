@@ -1,4 +1,4 @@
-import type { Keywords, RootKeyword, RootKeywords } from '../keyword.ts'
+import { ignoredWithout, type Keywords, type RootKeyword, type RootKeywords } from '../keyword.ts'
 import { block } from '../reader.ts'
 import { text } from '../value.ts'
 import type { World } from '../vrrp/draft.ts'
@@ -6,8 +6,8 @@ import { closeWatched, initialFile, openTracked, type TrackedDraft, trackedWeigh
 
 /** add_track_file_keywords() of keepalived's track_file.c. */
 const lines: Keywords<TrackedDraft> = {
-  file: { missing: 'ignored', repeated: 'first', value: text('subject') },
-  weight: { missing: 'ignored', repeated: 'first', value: trackedWeight, instead: 1 },
+  file: ignoredWithout(text('subject'), { repeated: 'first' }),
+  weight: ignoredWithout(trackedWeight, { repeated: 'first', instead: 1 }),
   init_file: { value: initialFile },
 }
 

@@ -1,5 +1,13 @@
-import type { BlockDraft, Keywords, RootKeywords, Value } from '../keyword.ts'
+import {
+  type BlockDraft,
+  exitsWithout,
+  ignoredWithout,
+  type Keywords,
+  type RootKeywords,
+  type Value,
+} from '../keyword.ts'
 import { block } from '../reader.ts'
+import { noteFirst } from '../report.ts'
 import type { Statement } from '../tree.ts'
 import { flag, onOff, shortName, single, text, whole } from '../value.ts'
 import { unsignedMax } from '../values/numbers.ts'
@@ -33,7 +41,7 @@ function reportSecond({ taken, report }: BlockDraft, { keyword, words }: Stateme
   const first = taken.get(keyword)?.words[0].mark
   if (first === undefined) return
   const text = `${keyword} is set twice: keepalived uses the second one (SSL)`
-  report('second-ssl', words[0].mark, text, 'Remove one of the two', { mark: first, text: 'the first one' })
+  report('second-ssl', words[0].mark, text, 'Remove one of the two', noteFirst(first))
 }
 
 function openSsl(world: CheckerWorld, statement: Statement): BlockDraft {
@@ -44,18 +52,13 @@ function openSsl(world: CheckerWorld, statement: Statement): BlockDraft {
 const tlsFile: Value<BlockDraft> = { expected: 'a word', take: reportSecond }
 
 const tls: Keywords<BlockDraft> = {
-  password: { missing: 'ignored', repeated: 'all', value: tlsFile },
-  ca: { missing: 'ignored', repeated: 'all', value: tlsFile },
-  certificate: { missing: 'ignored', repeated: 'all', value: tlsFile },
-  key: { missing: 'ignored', repeated: 'all', value: tlsFile },
+  password: ignoredWithout(tlsFile, { repeated: 'all' }),
+  ca: ignoredWithout(tlsFile, { repeated: 'all' }),
+  certificate: ignoredWithout(tlsFile, { repeated: 'all' }),
+  key: ignoredWithout(tlsFile, { repeated: 'all' }),
 }
 
-const script = {
-  missing: 'exits',
-  script: true,
-  repeated: 'first',
-  value: notify('unreadable-script'),
-} as const
+const script = exitsWithout(notify('unreadable-script'), { script: true, repeated: 'first' })
 
 const takeNotifyDown: Value<RealServerDraft>['take'] = (draft, ...rest) => {
   const { length } = draft.scripts
@@ -66,20 +69,20 @@ const takeNotifyDown: Value<RealServerDraft>['take'] = (draft, ...rest) => {
 
 /** Settings that real servers inherit from their virtual server, and checkers from their real server. */
 const common: Keywords<TimingDraft> = {
-  retry: { missing: 'exits', value: whole(1, unsignedMax, 'retry'), strict: true },
+  retry: exitsWithout(whole(1, unsignedMax, 'retry'), { strict: true }),
   ...intervals,
   connect_timeout: connectTimeout,
   smtp_alert: { value: onOff() },
-  virtualhost: { missing: 'ignored', value: text('virtualHost') },
-  snmp_name: { since: '2.2.3', missing: 'ignored', value: single(text()) },
+  virtualhost: ignoredWithout(text('virtualHost')),
+  snmp_name: ignoredWithout(single(text()), { since: '2.2.3' }),
 }
 
 const realServer: Keywords<RealServerDraft> = {
   ...common,
-  weight: { missing: 'exits', value: weight(0) },
-  lvs_method: { missing: 'exits', value: forwarding },
-  uthreshold: { missing: 'exits', value: whole(0, unsignedMax, 'upper') },
-  lthreshold: { missing: 'exits', value: whole(0, unsignedMax, 'lower') },
+  weight: exitsWithout(weight(0)),
+  lvs_method: exitsWithout(forwarding),
+  uthreshold: exitsWithout(whole(0, unsignedMax, 'upper')),
+  lthreshold: exitsWithout(whole(0, unsignedMax, 'lower')),
   inhibit_on_failure: { value: onOff('inhibit') },
   notify_up: script,
   notify_down: { ...script, value: { ...script.value, take: takeNotifyDown } },
@@ -90,10 +93,10 @@ const realServer: Keywords<RealServerDraft> = {
 /** init_check_keywords() of keepalived's check_parser.c. */
 const virtualServer: Keywords<VirtualServerDraft> = {
   ...common,
-  ip_family: { missing: 'exits', value: family },
+  ip_family: exitsWithout(family),
   inhibit_on_failure: { value: flag('inhibit') },
-  lb_algo: { missing: 'exits', value: scheduler },
-  lvs_sched: { missing: 'exits', as: 'lb_algo', value: scheduler },
+  lb_algo: exitsWithout(scheduler),
+  lvs_sched: exitsWithout(scheduler, { as: 'lb_algo' }),
   hashed: { value: hashFlag(undefined) },
   ops: { value: flag('onePacket') },
   'flag-1': { value: flag(draft => draft.flags.add(1)) },
@@ -103,21 +106,21 @@ const virtualServer: Keywords<VirtualServerDraft> = {
   'sh-fallback': { value: hashFlag('sh', 1) },
   'mh-port': { since: '2.0.20', value: hashFlag('mh', 2) },
   'mh-fallback': { since: '2.0.20', value: hashFlag('mh', 1) },
-  lb_kind: { missing: 'exits', value: forwarding },
-  lvs_method: { missing: 'exits', as: 'lb_kind', value: forwarding },
-  persistence_engine: { missing: 'exits', value: shortName('engine') },
+  lb_kind: exitsWithout(forwarding),
+  lvs_method: exitsWithout(forwarding, { as: 'lb_kind' }),
+  persistence_engine: exitsWithout(shortName('engine')),
   persistence_timeout: { value: persistence, strict: true, zeroIsUsual: true },
-  persistence_granularity: { missing: 'exits', value: granularity },
-  protocol: { missing: 'exits', value: protocol },
+  persistence_granularity: exitsWithout(granularity),
+  protocol: exitsWithout(protocol),
   ha_suspend: { value: flag('haSuspend') },
   alpha: { value: flag('alpha') },
   omega: { value: flag() },
   quorum_up: script,
   quorum_down: script,
-  quorum: { missing: 'exits', value: whole(1, unsignedMax, 'quorum'), instead: 1 },
-  hysteresis: { missing: 'exits', value: whole(0, unsignedMax, 'hysteresis') },
-  weight: { missing: 'exits', value: weight(1) },
-  sorry_server: { missing: 'exits', value: sorryServer },
+  quorum: exitsWithout(whole(1, unsignedMax, 'quorum'), { instead: 1 }),
+  hysteresis: exitsWithout(whole(0, unsignedMax, 'hysteresis')),
+  weight: exitsWithout(weight(1)),
+  sorry_server: exitsWithout(sorryServer),
   sorry_server_inhibit: { value: sorryInhibit },
   sorry_server_lvs_method: { value: sorryMethod },
   real_server: {

@@ -1,4 +1,4 @@
-import type { Keyword, Keywords, RootKeywords } from '../keyword.ts'
+import { exitsWithout, ignoredWithout, type Keyword, type Keywords, type RootKeywords } from '../keyword.ts'
 import { block } from '../reader.ts'
 import { flag, garpInterfaces, oneOf, onOff, seconds, single, text, whole } from '../value.ts'
 import { signedMax, unsignedMax } from '../values/numbers.ts'
@@ -51,8 +51,8 @@ import {
 import { asksForUnicast, multicastGroup, peers, source } from '../vrrp/unicast.ts'
 import { ipvlan, vmac, vrf } from '../vrrp/vmac.ts'
 
-const script = { missing: 'exits', script: true, repeated: 'first', value: notify('script-refused') } as const
-const garpRepeat = { missing: 'exits', value: whole(0, unsignedMax), zeroIsOne: true } as const
+const script = exitsWithout(notify('script-refused'), { script: true, repeated: 'first' })
+const garpRepeat = exitsWithout(whole(0, unsignedMax), { zeroIsOne: true })
 
 /** Keywords of both vrrp_instance and vrrp_sync_group. */
 const common: Keywords<InstanceDraft | GroupDraft> = {
@@ -82,19 +82,19 @@ const instance: Keywords<InstanceDraft> = {
   check_unicast_src: { since: '2.1.0', value: asksForUnicast(flag()) },
   old_unicast_checksum: { value: asksForUnicast(oneOf(['never'])) },
   native_ipv6: { value: nativeIpv6 },
-  state: { missing: 'exits', value: state },
-  interface: { missing: 'exits', value: device },
-  vrf: { since: '2.2.5', missing: 'exits', value: vrf },
+  state: exitsWithout(state),
+  interface: exitsWithout(device),
+  vrf: exitsWithout(vrf, { since: '2.2.5' }),
   dont_track_primary: {},
-  mcast_src_ip: { missing: 'exits', value: source },
-  unicast_src_ip: { missing: 'exits', value: asksForUnicast(source) },
-  mcast_dst_ip: { since: '2.2.5', missing: 'exits', value: multicastGroup },
+  mcast_src_ip: exitsWithout(source),
+  unicast_src_ip: exitsWithout(asksForUnicast(source)),
+  mcast_dst_ip: exitsWithout(multicastGroup, { since: '2.2.5' }),
   track_src_ip: {},
-  virtual_router_id: { missing: 'exits', value: whole(1, 255, 'routerId'), strict: true },
-  unicast_ttl: { since: '2.1.0', missing: 'exits', value: whole(0, 255, 'unicastTtl'), strict: true },
-  version: { missing: 'exits', value: version },
-  priority: { missing: 'exits', value: whole(1, 255, 'priority'), strict: true, instead: 100 },
-  advert_int: { missing: 'exits', value: seconds(0.01, 255, 'advertInterval') },
+  virtual_router_id: exitsWithout(whole(1, 255, 'routerId'), { strict: true }),
+  unicast_ttl: exitsWithout(whole(0, 255, 'unicastTtl'), { since: '2.1.0', strict: true }),
+  version: exitsWithout(version),
+  priority: exitsWithout(whole(1, 255, 'priority'), { strict: true, instead: 100 }),
+  advert_int: exitsWithout(seconds(0.01, 255, 'advertInterval')),
   virtual_ipaddress: { shape: 'values', value: virtualAddresses },
   virtual_ipaddress_excluded: { shape: 'values', value: excludedAddresses },
   no_virtual_ipaddress: { since: '2.2.8', value: flag('withoutVips') },
@@ -112,22 +112,18 @@ const instance: Keywords<InstanceDraft> = {
   strict_mode: { value: onOff('strict') },
   preempt: { value: flag('nopreempt', false) },
   nopreempt: { value: flag('nopreempt') },
-  preempt_delay: { missing: 'exits', value: seconds(0, 1000, 'preemptDelay'), instead: 0 },
-  debug: { missing: 'exits', value: whole(0, 4) },
+  preempt_delay: exitsWithout(seconds(0, 1000, 'preemptDelay'), { instead: 0 }),
+  debug: exitsWithout(whole(0, 4)),
   notify_deleted: { since: '2.1.0', repeated: 'first', value: notify('script-refused') },
   notify_master_rx_lower_pri: script,
-  lvs_sync_daemon_interface: {
-    missing: 'exits',
-    deprecated: 'Write lvs_sync_daemon in global_defs',
-    value: syncDaemon,
-  },
-  garp_master_delay: { missing: 'exits', value: whole(0, 4294) },
-  garp_master_refresh: { missing: 'exits', value: whole(0, unsignedMax) },
+  lvs_sync_daemon_interface: exitsWithout(syncDaemon, { deprecated: 'Write lvs_sync_daemon in global_defs' }),
+  garp_master_delay: exitsWithout(whole(0, 4294)),
+  garp_master_refresh: exitsWithout(whole(0, unsignedMax)),
   garp_master_repeat: garpRepeat,
   garp_master_refresh_repeat: garpRepeat,
-  garp_lower_prio_delay: { missing: 'exits', value: whole(0, 4294, strictly) },
-  garp_lower_prio_repeat: { missing: 'exits', value: whole(0, signedMax, strictly) },
-  down_timer_adverts: { since: '2.2.3', missing: 'exits', value: whole(1, 100, strictly) },
+  garp_lower_prio_delay: exitsWithout(whole(0, 4294, strictly)),
+  garp_lower_prio_repeat: exitsWithout(whole(0, signedMax, strictly)),
+  down_timer_adverts: exitsWithout(whole(1, 100, strictly), { since: '2.2.3' }),
   timer_expired_backup: { since: '2.2.8', value: expiredTimer, strict: true },
   thread_timer_expired: {
     since: '2.3.2',
@@ -140,24 +136,24 @@ const instance: Keywords<InstanceDraft> = {
   lower_prio_no_advert: { value: onOff(strictly) },
   higher_prio_send_advert: { value: onOff(strictly) },
   owner_ignore_adverts: { since: '2.3.3', value: onOff('ignoresAdverts') },
-  kernel_rx_buf_size: { missing: 'ignored', value: single(whole(0, unsignedMax)), strict: true },
+  kernel_rx_buf_size: ignoredWithout(single(whole(0, unsignedMax)), { strict: true }),
   auth_hmac: {
     since: '2.4.0',
     ...block<InstanceDraft, HmacDraft>(
       {
         key: { repeated: 'all', value: hmacKey },
-        active_key: { missing: 'exits', value: whole(1, 255, 'activeKey'), strict: true },
-        anti_replay: { missing: 'exits', value: oneOf(['time', 'monotonic'], 'antiReplay') },
-        time_window: { missing: 'exits', value: whole(1, 300), strict: true },
-        mode: { missing: 'exits', value: hmacMode },
+        active_key: exitsWithout(whole(1, 255, 'activeKey'), { strict: true }),
+        anti_replay: exitsWithout(oneOf(['time', 'monotonic'], 'antiReplay')),
+        time_window: exitsWithout(whole(1, 300), { strict: true }),
+        mode: exitsWithout(hmacMode),
       },
       openHmac,
     ),
   },
   authentication: block<InstanceDraft, InstanceDraft>(
     {
-      auth_type: { missing: 'exits', value: oneOf(['PASS', 'AH'], 'authType') },
-      auth_pass: { missing: 'exits', value: authPass },
+      auth_type: exitsWithout(oneOf(['PASS', 'AH'], 'authType')),
+      auth_pass: exitsWithout(authPass),
     },
     draft => draft,
   ),
@@ -176,35 +172,35 @@ const syncGroup: Keywords<GroupDraft> = {
 
 const trackScript: Keywords<TrackedDraft> = {
   script: { value: trackedScript },
-  interval: { missing: 'exits', value: scriptTime('interval'), zeroIsOne: true },
-  timeout: { missing: 'exits', value: scriptTime(), zeroIsOne: true },
-  weight: { missing: 'exits', value: scriptWeight },
-  rise: { missing: 'exits', value: whole(1, signedMax), instead: 1 },
-  fall: { missing: 'exits', value: whole(1, signedMax, 'fall'), instead: 1 },
-  user: { missing: 'exits', value: trackedUser },
+  interval: exitsWithout(scriptTime('interval'), { zeroIsOne: true }),
+  timeout: exitsWithout(scriptTime(), { zeroIsOne: true }),
+  weight: exitsWithout(scriptWeight),
+  rise: exitsWithout(whole(1, signedMax), { instead: 1 }),
+  fall: exitsWithout(whole(1, signedMax, 'fall'), { instead: 1 }),
+  user: exitsWithout(trackedUser),
   init_fail: {},
 }
 
-const delay = { missing: 'exits', value: seconds(0.000001, 3600) } as const
+const delay = exitsWithout(seconds(0.000001, 3600))
 
 const trackProcess: Keywords<TrackedDraft> = {
-  process: { missing: 'exits', repeated: 'first', value: text('subject') },
+  process: exitsWithout(text('subject'), { repeated: 'first' }),
   param_match: { value: oneOf(['initial', 'partial']) },
-  weight: { missing: 'ignored', repeated: 'first', value: trackedWeight, instead: 0 },
-  quorum: { missing: 'exits', value: whole(1, 65_535, takeQuorum) },
-  quorum_max: { missing: 'exits', value: whole(0, 65_535, takeQuorumMax) },
+  weight: ignoredWithout(trackedWeight, { repeated: 'first', instead: 0 }),
+  quorum: exitsWithout(whole(1, 65_535, takeQuorum)),
+  quorum_max: exitsWithout(whole(0, 65_535, takeQuorumMax)),
   delay,
   terminate_delay: delay,
   fork_delay: delay,
   full_command: {},
 }
 
-const garpInterval: Keyword<GarpDraft> = { missing: 'exits', value: seconds(0, 2147.483647, 'interval') }
+const garpInterval: Keyword<GarpDraft> = exitsWithout(seconds(0, 2147.483647, 'interval'))
 
 const garpGroup: Keywords<GarpDraft> = {
   garp_interval: garpInterval,
   gna_interval: garpInterval,
-  interface: { missing: 'exits', value: garpInterface },
+  interface: exitsWithout(garpInterface),
   interfaces: { shape: 'values', value: garpInterfaceList },
 }
 

@@ -4,13 +4,11 @@ import type { ConfigRules } from '../config-rule.ts'
 export const bfdRules = {
   'bfd-instance-lost': {
     state: 'CRITICAL',
-    basis: 'lint',
     breaks: ['tracker'],
     when: 'a bfd_instance has no neighbour, an invalid one, or is defined twice, so that keepalived ignores it',
   },
   'bfd-value': {
     state: 'WARNING',
-    basis: 'lint',
     breaks: [],
     when: 'keepalived does not accept a value of a bfd_instance',
   },

@@ -4,14 +4,12 @@ import type { ConfigRules } from '../config-rule.ts'
 export const meaningRules = {
   'empty-configuration': {
     state: 'CRITICAL',
-    basis: 'lint',
     breaks: ['holder', 'table'],
     when: 'the configuration contains nothing that keepalived knows, so that it runs and does nothing',
     silence: 'keepalived starts, and -t exits with 0.',
   },
   'vip-in-no-instance': {
     state: 'WARNING',
-    basis: 'lint',
     breaks: ['holder'],
     when: 'no vrrp_instance has the address of a virtual server as a VIP, so that it does not move to the backup',
     silence: 'keepalived does not compare the addresses that it balances with those that it binds.',

@@ -4,14 +4,12 @@ import type { ConfigRules } from '../config-rule.ts'
 export const vrrpRules = {
   'vrrp-block-refused': {
     state: 'CRITICAL',
-    basis: 'lint',
     breaks: ['adverts'],
     leavesBlock: true,
     when: 'a vrrp_instance, vrrp_sync_group or track_group has no name or one that is taken, so that keepalived skips it',
   },
   'vrrp-stops': {
     state: 'CRITICAL',
-    basis: 'lint',
     isFatal: true,
     breaks: ['instance', 'keepalived', 'adverts'],
     explains: ['vip-bound-without-keepalived'],
@@ -20,41 +18,34 @@ export const vrrpRules = {
   },
   'vrrp-value': {
     state: 'WARNING',
-    basis: 'lint',
     when: 'keepalived does not accept a value in a block of VRRP',
   },
   'vrrp-state': {
     state: 'advice',
-    basis: 'lint',
     when: 'the state of a vrrp_instance is neither MASTER nor BACKUP, or set twice',
   },
   'vrrp-address': {
     state: 'CRITICAL',
-    basis: 'lint',
     breaks: ['adverts'],
     when: 'keepalived does not accept an address of a vrrp_instance other than a VIP: a peer, a source',
   },
   'vip-refused': {
     state: 'CRITICAL',
-    basis: 'lint',
     breaks: ['adverts'],
     when: 'keepalived ignores an entry of virtual_ipaddress or virtual_ipaddress_excluded',
   },
   'vip-option': {
     state: 'WARNING',
-    basis: 'lint',
     when: 'keepalived ignores an option or the prefix length of a VIP',
   },
   'too-many-vips': {
     state: 'WARNING',
-    basis: 'lint',
     breaks: ['adverts'],
     when: 'a vrrp_instance has more VIPs than an advert has room for with an MTU of 1500',
   },
-  'no-vip': { state: 'advice', basis: 'lint', when: 'a vrrp_instance of VRRP version 2 has no VIP' },
+  'no-vip': { state: 'advice', when: 'a vrrp_instance of VRRP version 2 has no VIP' },
   'duplicate-vrid': {
     state: 'CRITICAL',
-    basis: 'lint',
     isFatal: true,
     breaks: ['instance', 'keepalived', 'adverts'],
     leavesBlock: true,
@@ -62,81 +53,67 @@ export const vrrpRules = {
   },
   'auth-pass-cut': {
     state: 'advice',
-    basis: 'lint',
     when: 'an auth_pass has more than the 8 characters that keepalived uses',
   },
   'authentication-ignored': {
     state: 'advice',
-    basis: 'lint',
     when: 'keepalived ignores the authentication because of VRRP version 3, strict mode, auth_hmac or a missing password',
   },
   'hmac-off': {
     state: 'CRITICAL',
-    basis: 'lint',
     breaks: ['adverts'],
     when: 'active_key of auth_hmac names no valid key, so that keepalived does not sign its adverts: both directors become MASTER',
   },
   'hmac-ipv6': {
     state: 'CRITICAL',
-    basis: 'lint',
     breaks: ['adverts'],
     when: 'an IPv6 instance has auth_hmac, but keepalived is older than 2.4.2: both directors become MASTER',
     silence: 'keepalived 2.4.0 and 2.4.1 sign the adverts of IPv6, but no director accepts them.',
   },
   'hmac-upgrade': {
     state: 'advice',
-    basis: 'lint',
     when: 'an instance has auth_hmac, and keepalived is older than 2.4.2: later versions do not understand its signature',
     silence: 'keepalived does not know the version of the other director.',
   },
   'nopreempt-ignored': {
     state: 'advice',
-    basis: 'lint',
     breaks: ['roles'],
     when: 'nopreempt is set with state MASTER or priority 255, so that keepalived ignores it',
   },
   'preempt-delay-ignored': {
     state: 'advice',
-    basis: 'lint',
     breaks: ['roles'],
     when: 'preempt_delay is set with state MASTER or strict mode, so that keepalived ignores it',
   },
   'advert-interval': {
     state: 'advice',
-    basis: 'lint',
     when: 'the VRRP version cannot express an advert_int, so that keepalived changes it',
   },
   'version-conflict': {
     state: 'advice',
-    basis: 'lint',
     when: 'a VRRP version contradicts another one or the address family',
   },
   'strict-conflict': {
     state: 'advice',
-    basis: 'lint',
     when: 'strict mode does not allow a setting of a vrrp_instance',
   },
   'unicast-conflict': {
     state: 'advice',
-    basis: 'lint',
     breaks: ['adverts'],
     when: 'a vrrp_instance has unicast keywords but no peers, so that keepalived sends multicast',
   },
   'vmac-conflict': {
     state: 'advice',
-    basis: 'lint',
     when: 'use_vmac or use_ipvlan of a vrrp_instance contradicts another setting',
   },
   'ipvlan-without-source': {
     state: 'CRITICAL',
-    basis: 'lint',
     breaks: ['instance', 'adverts'],
     when: 'a vrrp_instance stays in FAULT because use_ipvlan has no source address',
     formerId: 'instance-fault',
   },
   'unicast-fault': {
     state: 'CRITICAL',
-    basis: 'lint',
     breaks: ['instance', 'adverts'],
     when: 'a vrrp_instance stays in FAULT because unicast_fault_no_peer is set without a unicast peer',
     silence:
@@ -144,36 +121,30 @@ export const vrrpRules = {
   },
   'track-unknown': {
     state: 'CRITICAL',
-    basis: 'lint',
     breaks: ['tracker'],
     when: 'an instance or a sync group tracks something that is not defined above it, so that keepalived does not track it',
   },
   'track-option': {
     state: 'WARNING',
-    basis: 'lint',
     breaks: ['tracker'],
     when: 'keepalived does not accept an entry of a track block as it is written',
   },
   'track-weight-ignored': {
     state: 'WARNING',
-    basis: 'lint',
     breaks: ['tracker'],
     when: 'keepalived ignores a weight, or what has it, because of a sync group or priority 255',
   },
   'given-twice': {
     state: 'WARNING',
-    basis: 'lint',
     when: 'a setting that counts once is set again with another value, and keepalived ignores the later line',
   },
   'script-refused': {
     state: 'CRITICAL',
-    basis: 'lint',
     breaks: ['tracker'],
     when: 'keepalived cannot read a script line, or a vrrp_script has none, so that the script never runs',
   },
   'script-arguments': {
     state: 'CRITICAL',
-    basis: 'lint',
     breaks: ['tracker', 'health check'],
     traits: ['script misleads'],
     when: 'arguments of a script are outside of the quotes, so that it does not get them',
@@ -182,37 +153,31 @@ export const vrrpRules = {
   },
   'sync-member-unknown': {
     state: 'CRITICAL',
-    basis: 'lint',
     breaks: ['roles', 'NAT'],
     when: 'a vrrp_sync_group names a vrrp_instance that does not exist or is in another group',
   },
   'sync-group-empty': {
     state: 'CRITICAL',
-    basis: 'lint',
     breaks: ['roles', 'NAT'],
     when: 'a vrrp_sync_group has no members',
   },
-  'sync-group-single': { state: 'advice', basis: 'lint', when: 'a vrrp_sync_group has only one member' },
+  'sync-group-single': { state: 'advice', when: 'a vrrp_sync_group has only one member' },
   'sync-group-mixed': {
     state: 'WARNING',
-    basis: 'lint',
     breaks: ['roles', 'NAT'],
     when: 'a vrrp_sync_group has members with priority 255 and others',
   },
-  'vrrp-deprecated': { state: 'advice', basis: 'lint', when: 'a keyword of VRRP is deprecated' },
+  'vrrp-deprecated': { state: 'advice', when: 'a keyword of VRRP is deprecated' },
   'route-entry': {
     state: 'WARNING',
-    basis: 'lint',
     when: 'keepalived does not accept a line of routes or rules as it is written',
   },
   'route-default': {
     state: 'advice',
-    basis: 'lint',
     when: 'a route has no interface, so that keepalived does not track it, or a rule has no preference, so that keepalived chooses one',
   },
   'vip-twice': {
     state: 'CRITICAL',
-    basis: 'lint',
     breaks: ['holder', 'sole holder'],
     when: 'two instances have the same VIP',
     silence:
@@ -220,59 +185,50 @@ export const vrrpRules = {
   },
   'vip-prefix': {
     state: 'advice',
-    basis: 'lint',
     when: 'an IPv6 VIP is wider than /128',
     silence:
       'keepalived does not report it: only a /128 is bound as deprecated. The director may use any other VIP as source address for its own connections, health checks included.',
   },
   'priority-missing': {
     state: 'advice',
-    basis: 'lint',
     when: 'a vrrp_instance with state MASTER has no priority, so that keepalived uses 255',
     silence:
       'keepalived does not report it: with 255 the instance owns the address and takes it back at once, despite nopreempt and weights.',
   },
   'interface-name': {
     state: 'CRITICAL',
-    basis: 'lint',
     isFatal: true,
     breaks: ['interface', 'instance', 'keepalived', 'adverts'],
     when: 'no interface can have the name in interface or use_vmac',
   },
   'strict-unicast': {
     state: 'advice',
-    basis: 'lint',
     when: 'strict mode is set with unicast peers',
     silence: 'keepalived accepts it from 2.2.5 to 2.3.4. Other versions do not start VRRP.',
   },
   'script-may-not-run': {
     state: 'advice',
-    basis: 'lint',
     when: 'keepalived before 2.2.0 may ignore a tracker: the script of an instance in a sync group or with priority 255, or the process of a sync group',
     silence: 'Only a running keepalived logs that the script is not used. It logs nothing about the process.',
   },
   'first-vip-global': {
     state: 'advice',
-    basis: 'lint',
     when: 'the first IPv6 VIP of an instance is not link-local, and keepalived is older than 2.2.0',
   },
   'track-name-twice': {
     state: 'WARNING',
-    basis: 'lint',
     breaks: ['tracker'],
     when: 'two vrrp_script, vrrp_track_process or track_file blocks have the same name',
     silence: 'keepalived does not report it and only uses the first one.',
   },
   'script-unused': {
     state: 'WARNING',
-    basis: 'lint',
     breaks: ['tracker'],
     when: 'nothing tracks a vrrp_script',
     silence: 'keepalived reports it in its log when it starts, but not with -t: the script never runs.',
   },
   'sync-daemon-instance': {
     state: 'WARNING',
-    basis: 'lint',
     breaks: [],
     when: 'lvs_sync_daemon names a vrrp_instance that does not exist',
     silence:
@@ -280,7 +236,6 @@ export const vrrpRules = {
   },
   'unicast-source-missing': {
     state: 'advice',
-    basis: 'lint',
     when: 'unicast_peer is set without unicast_src_ip',
     silence:
       'keepalived uses the first address of the interface; the peer ignores the adverts if it expects another one.',

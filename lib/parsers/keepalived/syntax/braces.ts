@@ -1,5 +1,6 @@
 import { type Action, fix, look } from '../../../core/action.ts'
 import type { Mark } from '../../../core/mark.ts'
+import { getOwn } from '../../../core/own-value.ts'
 import { count, quote } from '../../../core/text.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { KeywordBlocks, RootKeywords } from '../keyword.ts'
@@ -94,7 +95,7 @@ function findLost(lines: readonly TextLine[], readings: readonly Reading[], root
   return lines.flatMap((line, at) => {
     if (lines[at + 1]?.text !== '{') return []
     const word = /^[^ \t"]+/.exec(line.text)?.[0] ?? ''
-    const keyword = Object.hasOwn(root, word) ? root[word] : undefined
+    const keyword = getOwn(root, word)
     if (keyword === undefined || keyword.shape === undefined) return []
     // `track_file {` without a name is a part of an instance, which other processes rightly skip.
     if (line.text === word && Object.values(root).some(({ children = {} }) => Object.hasOwn(children, word)))

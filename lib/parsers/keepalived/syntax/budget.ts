@@ -1,4 +1,4 @@
-import type { Sources } from '../sources.ts'
+import { listFiles, type Sources } from '../sources.ts'
 import type { TextLine } from './text-line.ts'
 
 export const configLimits = { generated: 30_000, realServers: 40_000 } as const
@@ -7,10 +7,8 @@ export const configLimits = { generated: 30_000, realServers: 40_000 } as const
  * Sequences, definitions and includes multiply: a few bytes can stand for gigabytes. So reading has a budget, roughly in
  * bytes of memory. It is enough for `configLimits`, if a generated line has five words and 30 characters.
  */
-export function budgetFor({ main, includes }: Sources): number {
-  const sizes = new Map(
-    [main, ...includes.values()].flat().map(({ identity, text }) => [identity, text.length]),
-  )
+export function budgetFor(sources: Sources): number {
+  const sizes = new Map(listFiles(sources).map(({ identity, text }) => [identity, text.length]))
   return Math.min(
     200e6,
     sizes.values().reduce((sum, size) => sum + 100 * size, 50e6),

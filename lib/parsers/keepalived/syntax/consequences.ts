@@ -3,7 +3,7 @@ import type { Diagnostic } from '../diagnostic.ts'
 import type { Parsed } from '../parse.ts'
 import type { Note } from '../report.ts'
 import type { ParserRule } from '../rules.ts'
-import type { SourceFile, Sources } from '../sources.ts'
+import { mapFiles, type SourceFile, type Sources } from '../sources.ts'
 
 /** The lines that a missing brace moves into another block. */
 interface Region {
@@ -104,10 +104,7 @@ export function findRepaired(
             .join('\n'),
         }
       : file
-  const remaining = diagnose({
-    main: sources.main.map(addBrace),
-    includes: new Map([...sources.includes].map(([key, files]) => [key, files.map(addBrace)])),
-  })
+  const remaining = diagnose(mapFiles(sources, addBrace))
   if (remaining.some(isMissingBrace)) return new Set()
   const keyOf = ({ rule, mark }: Diagnostic, addedLines: number) => {
     const isMoved = mark?.file === place.file && mark.line >= place.line

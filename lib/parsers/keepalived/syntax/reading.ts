@@ -1,5 +1,6 @@
 import { fix } from '../../../core/action.ts'
 import type { Mark } from '../../../core/mark.ts'
+import { getOwn } from '../../../core/own-value.ts'
 import { quote } from '../../../core/text.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { Keyword, Keywords, RootKeywords } from '../keyword.ts'
@@ -204,7 +205,7 @@ function readStatement(
   { words, text, unmatched }: Line,
 ): void {
   const [word] = words
-  const keyword = Object.hasOwn(keywords, word.text) ? keywords[word.text] : undefined
+  const keyword = getOwn(keywords, word.text)
   if (keyword === undefined && state.remarks.length < remarkLimit && mayBeLaterKeyword(word, state.version)) {
     note(state.remarks, { at: state.at, diagnostic: describeLaterKeyword(word, state.version) })
     skipOwnBlock(state)

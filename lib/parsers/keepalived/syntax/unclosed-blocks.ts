@@ -1,4 +1,5 @@
 import type { Mark } from '../../../core/mark.ts'
+import { getOwn } from '../../../core/own-value.ts'
 import type { Keywords } from '../keyword.ts'
 import { textOf } from '../tree.ts'
 import { splitWords } from './lex.ts'
@@ -73,7 +74,7 @@ function findHome(
 ): [number | undefined, Keywords | undefined] {
   for (let depth = stack.length; depth >= Math.max(0, stack.length - depthLimit); depth--) {
     const keywords = depth === 0 ? root : stack[depth - 1]?.keywords
-    const found = keywords !== undefined && Object.hasOwn(keywords, name) ? keywords[name] : undefined
+    const found = keywords && getOwn(keywords, name)
     if (found?.shape !== undefined) return [depth, found.shape === 'values' ? {} : found.children]
   }
   return [undefined, undefined]

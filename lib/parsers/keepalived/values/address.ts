@@ -1,4 +1,4 @@
-import { type Address, familyOf, parseAddress } from '../../../core/address.ts'
+import { type Address, familyOf, formatIpv6, parseAddress, parseIpv6 } from '../../../core/address.ts'
 import { quote } from '../../../core/text.ts'
 import type { Word } from '../tree.ts'
 import { readUnsigned } from './numbers.ts'
@@ -65,16 +65,7 @@ function explainAddress(text: string): string {
 /** Converts an address to a number of 32 or 128 bits. */
 export function toBits(address: string): bigint {
   if (familyOf(address) === 4) return fromGroups(address.split('.').map(Number), 8n)
-  const dotted = /(?<!\d)(\d+)\.(\d+)\.(\d+)\.(\d+)$/.exec(address)
-  const [, a = 0, b = 0, c = 0, d = 0] = dotted?.map(Number) ?? []
-  const tail = `${(a * 256 + b).toString(16)}:${(c * 256 + d).toString(16)}`
-  const text = dotted === null ? address : address.slice(0, dotted.index) + tail
-  const [head = '', rest] = text.split('::')
-  const groups = (part: string) => (part === '' ? [] : part.split(':').map(each => Number.parseInt(each, 16)))
-  if (rest === undefined) return fromGroups(groups(head), 16n)
-  const [before, after] = [groups(head), groups(rest)]
-  const zeros = Array<number>(Math.max(0, 8 - before.length - after.length)).fill(0)
-  return fromGroups([...before, ...zeros, ...after], 16n)
+  return fromGroups(parseIpv6(address.replace(/%.*/, '')) ?? [], 16n)
 }
 
 function fromGroups(groups: readonly number[], bits: bigint): bigint {
@@ -88,8 +79,7 @@ export function fromBits(bits: bigint, family: 4 | 6): string {
     { length: size },
     (_, at) => (bits >> (step * BigInt(size - 1 - at))) & ((1n << step) - 1n),
   )
-  const text = family === 4 ? groups.join('.') : groups.map(group => group.toString(16)).join(':')
-  return parseAddress(text)?.text ?? text
+  return family === 4 ? groups.join('.') : formatIpv6(groups.map(Number))
 }
 
 /** fe80::/10 */

@@ -6,6 +6,9 @@ import type { Statement } from '../tree.ts'
 import { inBlock, type Owner } from '../value.ts'
 import { type ScriptWords, splitEscaped, splitScript } from './words.ts'
 
+/** Describes the value of a keyword that names a script. */
+export const quotedProgram = 'a program with its arguments, in double quotes'
+
 const hint = 'Put the program and its arguments into one pair of double quotes'
 
 /**

@@ -1,4 +1,5 @@
 import { decodeBytes } from '../../../core/bytes.ts'
+import { getOwn } from '../../../core/own-value.ts'
 
 /** The words of a line with quotes and backslashes, or the reason why keepalived cannot split it. */
 export type Words = { readonly words: readonly string[] } | { readonly problem: string }
@@ -86,7 +87,7 @@ function readEscape(text: string, at: number): [string, number] {
   if (all !== '') return [toByte(Number.parseInt(octal, 8) & 0xff), all.length]
   const next = text[at + 1]
   if (character === 'c' && next !== undefined) return [String.fromCharCode(next.charCodeAt(0) & 0x1f), 2]
-  return [Object.hasOwn(escapes, character) ? (escapes[character] ?? character) : character, 1]
+  return [getOwn(escapes, character) ?? character, 1]
 }
 
 /**

@@ -15,11 +15,13 @@ const schedulers = [...known.keys()]
 
 export const scheduler = oneWord<VirtualServerDraft>(schedulers.join(', '), (draft, word, keyword) => {
   const { text: value, mark } = word
-  if (value === 'twos' && !draft.report.changes.has('readsTwos')) {
-    const text = `${keyword} twos is unknown ${noteSince('readsTwos')}: keepalived uses ${draft.scheduler?.value ?? 'wlc'}${inBlock(draft)}`
-    draft.report('unknown-scheduler', mark, text, 'Upgrade, or use another scheduler')
+  const refuse = (problem: string, hint: string): false => {
+    const text = `${keyword} ${problem}: keepalived uses ${draft.scheduler?.value ?? 'wlc'}${inBlock(draft)}`
+    draft.report('unknown-scheduler', mark, text, hint)
     return false
   }
+  if (value === 'twos' && !draft.report.changes.has('readsTwos'))
+    return refuse(`twos is unknown ${noteSince('readsTwos')}`, 'Upgrade, or use another scheduler')
   if (schedulers.includes(value)) {
     draft.scheduler = { value, mark }
     return true
@@ -28,9 +30,7 @@ export const scheduler = oneWord<VirtualServerDraft>(schedulers.join(', '), (dra
   const hint = schedulers.includes(lower)
     ? `Write ${lower} in small letters`
     : `Unknown scheduler: ${advise(value, schedulers)}`
-  const text = `${keyword} ${quote(value)} is unknown: keepalived uses ${draft.scheduler?.value ?? 'wlc'}${inBlock(draft)}`
-  draft.report('unknown-scheduler', mark, text, hint)
-  return false
+  return refuse(`${quote(value)} is unknown`, hint)
 })
 
 export const forwarding: Value<BlockDraft & { method?: Method | undefined }> = {

@@ -75,7 +75,7 @@ export function drop(draft: CheckerDraft, statement: Statement, why: string, hin
  * keepalived's check_api.c.
  */
 export function checkLinkLocal(draft: CheckerDraft, statement: Statement): void {
-  if (draft.bindInterface || !draft.address?.startsWith('fe') || !/^fe[89ab]/.test(draft.address)) return
+  if (draft.bindInterface || !/^fe[89ab]/.test(draft.address ?? '')) return
   drop(draft, statement, `connects to the link-local address ${draft.address} without bind_if`, 'Add bind_if')
 }
 
@@ -102,7 +102,7 @@ export const bindTo = oneWord<CheckerDraft>('an IP address', (draft, word, keywo
   const place = readAddress(word, draft.family)
   draft.bindFamily = 'refused' in place ? undefined : place.family
   draft.bindAddress = 'refused' in place ? undefined : place.address
-  return 'refused' in place ? refuseLine(draft, word, `${keyword} ${place.refused}`) : true
+  return 'refused' in place ? refuseLine(draft, word.mark, `${keyword} ${place.refused}`) : true
 })
 
 export const bindInterface = oneWord<CheckerDraft>('the name of an interface', (draft, word, keyword) => {

@@ -7,7 +7,14 @@ import { endOf, quoted } from '../report.ts'
 import { type Statement, textOf } from '../tree.ts'
 import { inBlock, oneWord, refuseLine, refuseWord, takeNumber } from '../value.ts'
 import { readInt, signedMax } from '../values/numbers.ts'
-import { accountIn, readScript, refuseScript, reportLostArguments, runAs } from '../values/scripts.ts'
+import {
+  accountIn,
+  quotedProgram,
+  readScript,
+  refuseScript,
+  reportLostArguments,
+  runAs,
+} from '../values/scripts.ts'
 import { checkLinkLocal, drop, newChecker } from './checker.ts'
 import type { CheckerDraft } from './draft.ts'
 
@@ -162,7 +169,7 @@ export function hexadecimal(digits: RegExp, into: 'payload' | 'reply'): Value<Ch
       // keepalived needs a reply even if it cannot read which.
       draft[into] = isValid ? joinBytes(text) : into === 'reply' ? '' : undefined
       if (isValid) return true
-      return refuseLine(draft, first, `${keyword} is not hexadecimal`, 'Write hexadecimal digits')
+      return refuseLine(draft, first.mark, `${keyword} is not hexadecimal`, 'Write hexadecimal digits')
     },
   }
 }
@@ -186,7 +193,7 @@ export function closeUdp(draft: CheckerDraft, statement: Statement): void {
 // MISC_CHECK: check_misc.c.
 
 export const miscPath: Value<CheckerDraft> = {
-  expected: 'a program with its arguments, in double quotes',
+  expected: quotedProgram,
   take: (draft, statement) => {
     const script = readScript(statement)
     if ('problem' in script) {

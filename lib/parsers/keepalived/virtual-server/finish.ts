@@ -1,4 +1,5 @@
 import type { Method, VirtualServer } from '../model.ts'
+import { reportIgnored } from '../value.ts'
 import { unsignedMax } from '../values/numbers.ts'
 import type { Group, RealServerDraft, ServerDraft, SorryDraft, VirtualServerDraft } from './draft.ts'
 import { tunnelOf } from './forwarding.ts'
@@ -80,10 +81,10 @@ function finishProtocol(draft: VirtualServerDraft, isAddressed: boolean): Virtua
 }
 
 function finishOnePacket(draft: VirtualServerDraft, isForbidden: boolean): boolean {
-  const { onePacket, owner, mark, report } = draft
+  const { onePacket, mark } = draft
   if (onePacket === undefined || !isForbidden) return onePacket !== undefined
-  const text = `ops is only for UDP and fwmarks: keepalived ignores it (${owner})`
-  report('cleared-ops', mark, text, 'Remove ops')
+  const problem = 'ops is only for UDP and fwmarks'
+  reportIgnored(draft, 'cleared-ops', mark, problem, 'Remove ops')
   return false
 }
 
@@ -194,7 +195,7 @@ function checkPorts(draft: VirtualServerDraft, servers: readonly RealServerDraft
   const traffic: string = servicePort ? `port ${servicePort}` : 'the port it came to'
   const differs = (server: ServerDraft): boolean =>
     (server.method ?? method) !== 'NAT' && server.port !== 0 && server.port !== servicePort
-  const reportIgnored = (kind: string, server: ServerDraft, hint: string): void => {
+  const reportIdlePort = (kind: string, server: ServerDraft, hint: string): void => {
     const text = `the port of ${kind} ${server.name} has no effect: with ${server.method ?? method} traffic keeps the port it came to (${owner})`
     report('ignored-port', server.mark, text, hint)
   }
@@ -206,7 +207,7 @@ function checkPorts(draft: VirtualServerDraft, servers: readonly RealServerDraft
     const checked: number[] = checkers.filter(({ kind }) => kind.connects).map(each => each.port.value)
     // With a check of the clients' port, the server is only in use while that port answers.
     if (front.kind !== 'address' || checked.includes(front.port))
-      reportIgnored('real server', server, removePort)
+      reportIdlePort('real server', server, removePort)
     else {
       const effect: string = checked.includes(port)
         ? `gets its checks on port ${port}, but traffic on ${traffic}`
@@ -217,7 +218,7 @@ function checkPorts(draft: VirtualServerDraft, servers: readonly RealServerDraft
   }
 
   if (sorry === undefined || !differs(sorry)) return
-  if (front.kind !== 'address') reportIgnored('sorry server', sorry, 'Remove the port')
+  if (front.kind !== 'address') reportIdlePort('sorry server', sorry, 'Remove the port')
   else {
     const text = `${sorry.method ?? method} cannot change ports: sorry server ${sorry.name} would get traffic on ${traffic} (${owner})`
     report('port-mismatch', sorry.mark, text, writePort)

@@ -1,6 +1,6 @@
 import { quote } from '../../../core/text.ts'
 import type { Value } from '../keyword.ts'
-import { endOf } from '../report.ts'
+import { endOf, noteFirst } from '../report.ts'
 import { textOf, type Word } from '../tree.ts'
 import { inBlock, type Owner, takeNumber } from '../value.ts'
 import { fromBits, parsePlain, readSocketAddress, toBits } from '../values/address.ts'
@@ -35,7 +35,7 @@ export const groupEntries: Value<CheckerWorld> = {
       const text = `${owner} is defined twice: keepalived only uses the first one`
       const hint = 'Put the entries of both into one block, or rename one'
       const known = groups.get(name.text)?.mark ?? mark
-      report('duplicate-group', name.mark, text, hint, { mark: known, text: 'the first one' })
+      report('duplicate-group', name.mark, text, hint, noteFirst(known))
     } else {
       const ordered = entries.toSorted((a, b) => Number(a.kind === 'fwmark') - Number(b.kind === 'fwmark'))
       groups.set(name.text, { name: name.text, mark: name.mark, entries: ordered, has4, has6 })

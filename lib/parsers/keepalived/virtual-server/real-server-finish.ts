@@ -1,6 +1,7 @@
 import type { Written } from '../keyword.ts'
 import { keepFirst } from '../merge.ts'
 import type { Checker, CheckerSource, Method, Page, Question, RealServer } from '../model.ts'
+import { noteFirst } from '../report.ts'
 import type {
   CheckerDraft,
   PageDraft,
@@ -24,7 +25,7 @@ export function dropDuplicates({ realServers, owner, report }: VirtualServerDraf
   const keyOf = ({ address, port }: RealServerDraft): string => `${address} ${port}`
   return keepFirst(realServers, keyOf, (server, first) => {
     const text = `${owner} has real server ${server.name} twice: keepalived ${effect}`
-    const note = { mark: first.mark, text: 'the first one' }
+    const note = noteFirst(first.mark)
     report('duplicate-real-server', server.mark, text, 'Remove one of the two blocks', note)
   })
 }
@@ -85,10 +86,15 @@ function finishChecker(checker: CheckerDraft, server: RealServerDraft, outer: Vi
   const { connects, timed, retry, delayBeforeRetry } = checker.kind
   const alpha = (checker.alpha ?? server.alpha ?? outer.alpha)?.value === true
   const shown = subject ?? (type === 'DNS_CHECK' ? '.' : undefined)
-  const about = { question: questionOf(checker, server, outer), source: sourceOf(checker) }
   const common = {
-    ...{ type, mark, address, port: connects ? port.value : undefined, alpha, subject: shown },
-    ...about,
+    type,
+    mark,
+    address,
+    port: connects ? port.value : undefined,
+    alpha,
+    subject: shown,
+    question: questionOf(checker, server, outer),
+    source: sourceOf(checker),
   }
   if (!timed) return { ...common, ...untimed }
   const [page] = checker.pages

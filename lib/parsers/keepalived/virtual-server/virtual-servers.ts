@@ -5,7 +5,7 @@ import { virtualServerKeywords } from '../keywords/virtual-server.ts'
 import { keepFirst } from '../merge.ts'
 import type { GlobalModel, RealServer, Script, VirtualServer } from '../model.ts'
 import { readLines } from '../reader.ts'
-import { collect, type Report } from '../report.ts'
+import { collect, noteFirst, type Report } from '../report.ts'
 import type { Statement, Tree } from '../tree.ts'
 import type { CheckerWorld, VirtualServerDraft } from './draft.ts'
 import { finishVirtualServer } from './finish.ts'
@@ -142,7 +142,7 @@ function collapse(
   return keepFirst(servers, identifyRealServer, ({ address, port, mark }, first) => {
     const name = port ? `${address} ${port}` : address
     const text = `keepalived gives two real servers the same port: the kernel only keeps the first ${name} (${owner})`
-    const note = { mark: first.mark, text: 'the first one' }
+    const note = noteFirst(first.mark)
     report('collapsed-real-server', mark, text, 'Remove one of the two blocks', note)
   })
 }
@@ -217,5 +217,5 @@ function reportDuplicate(
 ): void {
   const text = `virtual server ${name} ${what}: the kernel uses the settings of the first one and the real servers of both`
   const hint = 'Remove one of the two blocks, or change its address, port or protocol'
-  report('duplicate-virtual-server', mark, text, hint, { mark: first.mark, text: 'the first one' })
+  report('duplicate-virtual-server', mark, text, hint, noteFirst(first.mark))
 }

@@ -1,5 +1,6 @@
 import { familyOf } from '../../../core/address.ts'
 import { countBytes } from '../../../core/bytes.ts'
+import { getOwn } from '../../../core/own-value.ts'
 import type { Value, Written } from '../keyword.ts'
 import { quoted, type Report } from '../report.ts'
 import { beginsComment, reportForeignComment } from '../syntax/foreign-comment.ts'
@@ -171,7 +172,7 @@ function readOptions(draft: LineDraft, words: readonly Word[], groups?: Readonly
       continue
     }
     const isGroup = groups !== undefined && word.text === 'track_group'
-    const option = Object.hasOwn(options, word.text) ? options[word.text] : undefined
+    const option = getOwn(options, word.text)
     if (option === undefined && !isGroup) {
       if (groups === undefined && word.text === 'use_vmac') draft.vmac = true
       else if (at === comment) reportForeignComment(draft.report, word)

@@ -1,5 +1,6 @@
 import type { Mark } from '../../../core/mark.ts'
 import type { Sourced, VrrpInstance } from '../model.ts'
+import { reportIgnored } from '../value.ts'
 import { isLinkLocal } from '../values/address.ts'
 import type { InstanceDraft } from './draft.ts'
 
@@ -89,8 +90,8 @@ export function completePreemption(
       draft.priority?.value === owner
         ? ['priority 255', 'Give it a priority below 255']
         : ['state MASTER', 'Write: state BACKUP, on every director']
-    const text = `nopreempt does not work with ${why}: keepalived ignores it (${draft.owner})`
-    report('nopreempt-ignored', nopreempt, text, hint)
+    const problem = `nopreempt does not work with ${why}`
+    reportIgnored(draft, 'nopreempt-ignored', nopreempt, problem, hint)
     nopreempt = undefined
   }
   const why =
@@ -135,15 +136,21 @@ export function completeInterval({ draft, version }: Completing): Sourced<number
 
 /** Checks settings of later versions that need another one. */
 export function checkNeeds({ draft, priority }: Completing, nopreempt: Mark | undefined): void {
-  const { owner: name, expiredTimer, ignoresAdverts, report } = draft
+  const { expiredTimer, ignoresAdverts } = draft
   if (expiredTimer !== undefined && nopreempt === undefined) {
     const { keyword, words } = expiredTimer
-    const text = `${keyword} needs nopreempt: keepalived ignores it (${name})`
-    report('vrrp-value', words[0].mark, text, 'Write nopreempt and state BACKUP, or remove the line')
+    const problem = `${keyword} needs nopreempt`
+    reportIgnored(
+      draft,
+      'vrrp-value',
+      words[0].mark,
+      problem,
+      'Write nopreempt and state BACKUP, or remove the line',
+    )
   }
   if (ignoresAdverts?.value === true && priority !== owner) {
-    const text = `owner_ignore_adverts needs priority 255: keepalived ignores it (${name})`
-    report('no-effect', ignoresAdverts.mark, text, 'Remove the line')
+    const problem = 'owner_ignore_adverts needs priority 255'
+    reportIgnored(draft, 'no-effect', ignoresAdverts.mark, problem, 'Remove the line')
   }
 }
 
@@ -163,8 +170,8 @@ const strictValues: Readonly<Record<string, number>> = {
 export function checkStrict({ draft, priority, version }: Completing): void {
   const { owner, report, vips, accept, vmacAddress, transmitBase } = draft
   const undo = (mark: Mark, what: string) => {
-    const text = `strict mode does not allow ${what}: keepalived ignores it (${owner})`
-    report('strict-conflict', mark, text, 'Remove it')
+    const problem = `strict mode does not allow ${what}`
+    reportIgnored(draft, 'strict-conflict', mark, problem, 'Remove it')
   }
   for (const [keyword, { value, mark }] of draft.strictly)
     if (strictValues[keyword] !== value) undo(mark, keyword)

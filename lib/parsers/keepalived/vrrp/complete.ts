@@ -1,4 +1,5 @@
 import type { GlobalModel, Hmac, Vip, VrrpInstance } from '../model.ts'
+import { reportIgnored } from '../value.ts'
 import {
   type Completing,
   checkNeeds,
@@ -122,12 +123,12 @@ function checkUnicast(draft: InstanceDraft, isUnicast: boolean): void {
     report('unicast-conflict', unicast.mark, text, 'Write the other directors in a unicast_peer block')
   }
   if (isUnicast && multicastGroup !== undefined) {
-    const text = `mcast_dst_ip does not work with unicast peers: keepalived ignores it (${name})`
-    report('no-effect', multicastGroup.mark, text, 'Remove the line')
+    const problem = 'mcast_dst_ip does not work with unicast peers'
+    reportIgnored(draft, 'no-effect', multicastGroup.mark, problem, 'Remove the line')
   }
   if (vrf !== undefined && (draft.interface !== undefined || !isUnicast)) {
-    const text = `vrf needs unicast peers and no interface: keepalived ignores it (${name})`
-    report('vrrp-value', vrf.mark, text, 'Remove the line')
+    const problem = 'vrf needs unicast peers and no interface'
+    reportIgnored(draft, 'vrrp-value', vrf.mark, problem, 'Remove the line')
   }
 }
 

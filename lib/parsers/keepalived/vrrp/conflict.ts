@@ -1,5 +1,6 @@
 import type { VrrpInstance } from '../model.ts'
 import { nameOf, type Report } from '../report.ts'
+import { reportIgnored } from '../value.ts'
 import type { InstanceDraft, StateDraft, TrackKind } from './draft.ts'
 import { mayDropScripts } from './dropped-scripts.ts'
 import type { LinkedGroup } from './group.ts'
@@ -116,10 +117,11 @@ export function checkDoubleTracks({ owner, tracks, report }: InstanceDraft, { gr
 }
 
 /** keepalived always tracks the interface of an instance, so it ignores a track_interface line for it. */
-export function checkOwnInterface({ owner, report, tracks, interface: own }: InstanceDraft): void {
+export function checkOwnInterface(draft: InstanceDraft): void {
+  const { tracks, interface: own } = draft
   for (const { name, mark } of tracks.interface) {
     if (name !== own?.value) continue
-    const text = `track_interface ${name} is the instance's own interface: keepalived ignores it (${owner})`
-    report('no-effect', mark, text, 'Remove it: keepalived tracks it anyway')
+    const problem = `track_interface ${name} is the instance's own interface`
+    reportIgnored(draft, 'no-effect', mark, problem, 'Remove it: keepalived tracks it anyway')
   }
 }

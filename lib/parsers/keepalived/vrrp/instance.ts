@@ -5,7 +5,7 @@ import type { Mark } from '../../../core/mark.ts'
 import type { Value } from '../keyword.ts'
 import { endOf, quoted, valueMark } from '../report.ts'
 import type { Statement } from '../tree.ts'
-import { inBlock, oneWord, takeNumber, whole } from '../value.ts'
+import { inBlock, oneWord, reportIgnored, takeNumber, whole } from '../value.ts'
 import { readInt } from '../values/numbers.ts'
 import { type InstanceDraft, newStateDraft, type World } from './draft.ts'
 
@@ -25,8 +25,8 @@ export function closeInstance(draft: InstanceDraft, _world: World, statement: St
   if (draft.unicast !== undefined && own !== undefined) {
     const keyword = draft.vmac === undefined ? 'use_ipvlan' : 'use_vmac'
     if (draft.interface === undefined) {
-      const text = `${keyword} with unicast needs an interface: keepalived ignores it (${owner})`
-      report('vmac-conflict', own.mark, text, 'Write the interface', ...end)
+      const problem = `${keyword} with unicast needs an interface`
+      reportIgnored(draft, 'vmac-conflict', own.mark, problem, 'Write the interface', ...end)
       draft.vmac = undefined
       draft.ipvlan = undefined
       draft.vmacName = undefined
@@ -37,8 +37,8 @@ export function closeInstance(draft: InstanceDraft, _world: World, statement: St
     }
   }
   if (unicastTtl !== undefined && peers.length === 0) {
-    const text = `unicast_ttl needs unicast peers: keepalived ignores it (${owner})`
-    report('no-effect', unicastTtl.mark, text, 'Remove it, or add unicast peers', ...end)
+    const problem = 'unicast_ttl needs unicast peers'
+    reportIgnored(draft, 'no-effect', unicastTtl.mark, problem, 'Remove it, or add unicast peers', ...end)
   }
 }
 

@@ -1,4 +1,5 @@
 import { familyOf } from '../../../core/address.ts'
+import { getOwn } from '../../../core/own-value.ts'
 import type { Value } from '../keyword.ts'
 import { quoted, type Report } from '../report.ts'
 import type { Statement, Word } from '../tree.ts'
@@ -109,7 +110,7 @@ function readWords({ words }: Statement, kind: Kind, report: Report): Read | und
     }
     if (kind === 'route' && laterWords.includes(current.text) && !report.changes.has('readsRouteModes'))
       return drop(current, `${current.text} is unknown ${noteSince('readsRouteModes')}`)
-    const operand = Object.hasOwn(known, current.text) ? known[current.text] : undefined
+    const operand = getOwn(known, current.text)
     if (operand === undefined) {
       if (kind === 'route' && routeTypes.includes(current.text)) continue
       const network = kind === 'route' ? parseNetwork(current.text) : undefined

@@ -4,9 +4,16 @@ import type { Account, Script } from '../model.ts'
 import { endOf, nameOf, quoted } from '../report.ts'
 import { programName } from '../sought-program.ts'
 import type { Statement, Word } from '../tree.ts'
-import { changedBy, inBlock, seconds, takeNumber, whole } from '../value.ts'
+import { changedBy, inBlock, readReverse, refuseLine, seconds, takeNumber, whole } from '../value.ts'
 import { readInt, signedMax, unsignedMax } from '../values/numbers.ts'
-import { accountIn, readScript, refuseScript, reportLostArguments, runAs } from '../values/scripts.ts'
+import {
+  accountIn,
+  quotedProgram,
+  readScript,
+  refuseScript,
+  reportLostArguments,
+  runAs,
+} from '../values/scripts.ts'
 import type { Weight, World } from './draft.ts'
 
 /** A vrrp_script, vrrp_track_process or track_file while it is read. */
@@ -40,7 +47,7 @@ export function openTracked(weight: number) {
 }
 
 export const trackedScript: Value<TrackedDraft> = {
-  expected: 'a program with its arguments, in double quotes',
+  expected: quotedProgram,
   take: (draft, statement) => {
     if (statement.words.length === 1) return
     const script = readScript(statement)
@@ -68,13 +75,6 @@ export const trackedUser: Value<TrackedDraft> = {
   },
 }
 
-function readReverse(draft: TrackedDraft, { keyword, words: [, , word] }: Statement): void {
-  draft.isReversed = word?.text === 'reverse'
-  if (word === undefined || word.text === 'reverse') return
-  const text = `unknown word ${quoted(word)} after ${keyword}${inBlock(draft)}`
-  draft.report('vrrp-value', word.mark, text, 'Write reverse or nothing')
-}
-
 const weightHint = 'Write a number from -253 to 253'
 
 /** keepalived uses the weight even if it is out of range. */
@@ -87,7 +87,7 @@ export const scriptWeight: Value<TrackedDraft> = {
     const instead = Math.trunc(Number.parseInt(word.text, 10) || 0)
     const reading = readInt(word, -253, 253)
     draft.weight = takeNumber(draft, keyword, word, reading, { instead }, weightHint) ?? instead
-    readReverse(draft, statement)
+    draft.isReversed = readReverse(draft, statement)
   },
 }
 
@@ -100,23 +100,19 @@ export const trackedWeight: Value<TrackedDraft> = {
     if (word === undefined) return false
     const before = draft.weight
     draft.weight = takeNumber(draft, keyword, word, readInt(word, -254, 254), rules, weightHint) ?? before
-    readReverse(draft, statement)
+    draft.isReversed = readReverse(draft, statement)
     return draft.weight !== rules.instead
   },
 }
 
 export function takeQuorum(draft: TrackedDraft, value: number, mark: Mark): void {
   if (value <= draft.quorumMax) draft.quorum = value
-  else {
-    const text = `quorum ${value} is above quorum_max: keepalived ignores this line${inBlock(draft)}`
-    draft.report('vrrp-value', mark, text)
-  }
+  else refuseLine(draft, mark, `quorum ${value} is above quorum_max`)
 }
 
 export function takeQuorumMax(draft: TrackedDraft, value: number, mark: Mark): void {
   if ((value > 0 || draft.quorum > 1) && value < draft.quorum) {
-    const text = `quorum_max ${value} is below quorum: keepalived ignores this line${inBlock(draft)}`
-    draft.report('vrrp-value', mark, text)
+    refuseLine(draft, mark, `quorum_max ${value} is below quorum`)
     return
   }
   draft.quorumMax = value

@@ -1,5 +1,6 @@
 /** unicast_* and mcast_*: the source and destination of adverts, from vrrp_parser.c and vrrp_data.c of keepalived. */
 
+import { multicastFamily } from '../global/values.ts'
 import type { Value } from '../keyword.ts'
 import { quoted } from '../report.ts'
 import type { Statement, Word } from '../tree.ts'
@@ -60,9 +61,7 @@ export const multicastGroup = oneWord<InstanceDraft>(
 
 /** Whether the address is in 224.0.0.0/4, or for IPv6 is a link-local multicast address such as ff02::12. */
 function isMulticast(family: 4 | 6, text: string): boolean {
-  if (family === 6) return /^ff[0-9a-f]2:/.test(text)
-  const first = Number(text.split('.', 1)[0])
-  return first >= 224 && first < 240
+  return family === 6 ? /^ff[0-9a-f]2:/.test(text) : multicastFamily(text) === 4
 }
 
 export const peers: Value<InstanceDraft> = {

@@ -7,7 +7,7 @@ import type { GlobalModel } from '../model.ts'
 import { quoted } from '../report.ts'
 import type { ParserRule } from '../rules.ts'
 import type { Word } from '../tree.ts'
-import { oneWord, refuseWord } from '../value.ts'
+import { oneWord, refuseWord, reportIgnored } from '../value.ts'
 import { parsePlain } from '../values/address.ts'
 import type { InstanceDraft } from './draft.ts'
 import { isInterfaceName } from './instance.ts'
@@ -65,14 +65,8 @@ export const vrf = oneWord<InstanceDraft>('the name of a VRF', (draft, word, key
 })
 
 /** Reports a word after use_vmac or use_ipvlan that keepalived ignores. */
-function ignore(
-  { owner, report }: InstanceDraft,
-  rule: ParserRule,
-  word: Word,
-  problem: string,
-  hint?: string,
-): void {
-  report(rule, word.mark, `${quoted(word)} ${problem}: keepalived ignores it (${owner})`, hint)
+function ignore(draft: InstanceDraft, rule: ParserRule, word: Word, problem: string, hint?: string): void {
+  reportIgnored(draft, rule, word.mark, `${quoted(word)} ${problem}`, hint)
 }
 
 function takeMac(word: Word, draft: InstanceDraft): void {

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { ConfigRule } from '../../../../lib/parsers/keepalived/config-rule.ts'
+import type { ConfigRules } from '../../../../lib/parsers/keepalived/config-rule.ts'
 import { virtualServerKeywords } from '../../../../lib/parsers/keepalived/keywords/virtual-server.ts'
 import { virtualServerRules } from '../../../../lib/parsers/keepalived/rules/virtual-server.ts'
 import { servicesOf } from '../../../../lib/parsers/keepalived/services.ts'
@@ -63,7 +63,7 @@ test('every rule has a case, in the list that fits the behaviour of keepalived',
   for (const [, , rule] of later) known.delete(rule)
   const provoked = new Set(rulesOf([...spoken, ...lineless, ...silent]))
   expect([...known].filter(rule => !provoked.has(rule))).toEqual([])
-  for (const [rule, { silence }] of Object.entries<ConfigRule>(virtualServerRules)) {
+  for (const [rule, { silence }] of Object.entries<ConfigRules[string]>(virtualServerRules)) {
     if (!known.has(rule)) continue
     if (silence !== undefined) expect(rulesOf(silent)).toContain(rule)
     else expect(rulesOf([...spoken, ...lineless])).toContain(rule)
