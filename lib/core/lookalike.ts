@@ -47,13 +47,29 @@ function classify(character: string): Character {
     const [, words = '', ascii = character.normalize('NFKC')] =
       rows.find(([characters]) => new RegExp(`[${characters}]`).test(character)) ?? []
     const code: string = character.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')
-    const name = `${words}${words === 'a full-width' ? ` ${show(ascii)}` : ''} (U+${code})`
+    const name = `${words}${words === 'a full-width' ? ` ${inWords[ascii] ?? show(ascii)}` : ''} (U+${code})`
     return { kind: ascii === '' ? 'invisible' : ascii === ' ' ? 'space' : 'visible', character, name, ascii }
   })
 }
 
+/** The characters that our output or Nagios replaces or removes. */
+const inWords: Readonly<Record<string, string>> = {
+  '|': 'vertical bar',
+  '<': 'less-than sign',
+  '>': 'greater-than sign',
+  '"': 'double quote',
+  "'": 'single quote',
+  '`': 'backtick',
+  '~': 'tilde',
+  $: 'dollar sign',
+  '&': 'ampersand',
+  ';': 'semicolon',
+  '\\': 'backslash',
+}
+
 function show(ascii: string): string {
-  return ascii === ' ' ? 'a space' : ascii === "'" ? `"'"` : `'${ascii}'`
+  if (ascii === ' ') return 'a space'
+  return ascii in inWords ? `an ASCII ${inWords[ascii]}` : `'${ascii}'`
 }
 
 /** The lookalikes of a text, in their order. For a text of bytes, call `decodeBytes` first. */
@@ -114,13 +130,13 @@ export function writeFix({ ascii }: Pick<Lookalike, 'ascii'>): string {
 /**
  * Names the first lookalike of a text, to follow a subject such as "line 3" or "it":
  * `contains a full-width ':' (U+FF1A): replace it with ':'`. Undefined if the text has none.
+ * @param dash what belongs in the place of a typographic dash
  */
-export function explainLookalike(text: string): string | undefined {
+export function explainLookalike(text: string, dash: string = '-'): string | undefined {
   const first: Lookalike | undefined = findLookalikes(text).next().value
-  return (
-    first &&
-    `contains ${first.name}: ${first.ascii === '' ? 'remove it' : `replace it with ${show(first.ascii)}`}`
-  )
+  if (first === undefined) return undefined
+  const ascii: string = first.ascii === '-' ? dash : first.ascii
+  return `contains ${first.name}: ${ascii === '' ? 'remove it' : `replace it with ${show(ascii)}`}`
 }
 
 /**

@@ -1,6 +1,7 @@
 /** A host as people type it for ssh. No part can begin with `-`, or contain a blank, a quote or a character that ssh expands. */
 
 import { type Endpoint, parseEndpoint } from './endpoint.ts'
+import { toAscii } from './lookalike.ts'
 
 export interface TypedHost extends Endpoint {
   readonly user: string | undefined
@@ -33,9 +34,12 @@ export function guessHost(text: string): Endpoint | undefined {
   return parseEndpoint(bare) ?? parseEndpoint(bare.replace(/^\[([\d.]+)\]/, '$1'))
 }
 
-/** A URL or a login may contain a password. */
+/** Masks the password and the query of a URL or a login, also if lookalikes stand for its punctuation. */
 export function hidePassword(text: string): string {
-  return text
+  const plain: string = toAscii(text)
+  const masked: string = plain
     .replace(/^([^/]*)\/\/.*@|\/\/[^/]*@/s, '$1//***@')
-    .replace(/^([^/:\uff1a]*[:\uff1a])(?!\/\/).*([@\uff20])/s, '$1***$2')
+    .replace(/^([^/:]*:)(?!\/\/).*@/s, '$1***@')
+    .replace(/^([^?/]*\/[^?]*\?|[^?;]*[?;](?=.*=)).+/s, '$1***')
+  return masked === plain ? text : masked
 }

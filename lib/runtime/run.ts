@@ -10,7 +10,7 @@ import { renderJson, renderLine, renderText } from '../core/render.ts'
 import { findRuleId, type Rules } from '../core/rule.ts'
 import { exitCodes } from '../core/state.ts'
 import { quote, shorten } from '../core/text.ts'
-import { assumedVersionNote, assumesVersion } from '../parsers/keepalived/version.ts'
+import type { ConfigFiles } from '../parsers/keepalived/sources.ts'
 import { remaining } from '../probe/deadline.ts'
 import { waitForClosing } from '../probe/net/closing.ts'
 import { isStarved, overload } from '../probe/overload.ts'
@@ -310,14 +310,15 @@ export async function examine(call: Call, signal: Signal, surroundings: Surround
     })
   const gaps: Gap[] = []
   let { whyNoDoor } = probes
-  let isVersionAssumed = false
+  const configs: ConfigFiles[] = []
   const watched: Probes = watch?.probes ?? probes
   const noting: Probes = {
     ...watched,
     async configFiles(path, id, own, reader, ...rest) {
       const given = values['keepalived-version'] as string | undefined
       const files = await watched.configFiles(path, id, own, given ?? reader, ...rest)
-      isVersionAssumed ||= 'keepalived-version' in mode.options && files.ok && assumesVersion(files.value)
+      if (files.ok && ('keepalived-version' in mode.options || path === values.config))
+        configs.push(files.value)
       return files
     },
     noteGap: gap => void gaps.push(gap),
@@ -338,6 +339,8 @@ export async function examine(call: Call, signal: Signal, surroundings: Surround
       facts = first.found
       await watch?.resume()
       finding = withGaps(mode.judge(facts, values), gaps)
+      if (configs.length > 0)
+        finding = (await import('./config-notes.ts')).addConfigNotes(finding, configs, call)
       if (mode.store) finding = await mode.store(finding, values, probes, deadline.today())
     }
   } finally {
@@ -346,7 +349,6 @@ export async function examine(call: Call, signal: Signal, surroundings: Surround
   if (signal.aborted) finding = reportNoResult(call, `was stopped before it finished`, isStarved(deadline))
   // The caller may give up at the time limit, so the result must be out a second before.
   if (exit) await waitForClosing(signal.aborted ? 0 : remaining(deadline) - 1_000)
-  if (isVersionAssumed) finding = { ...finding, notes: [...(finding.notes ?? []), assumedVersionNote] }
   finding = applyStates(call, finding)
   if (whyNoDoor === undefined) return { finding, facts }
   const { addDoorFailure } = await import('./door/result.ts')
@@ -400,7 +402,10 @@ export function describeTarget(call: Call): string {
     .filter(({ name, value }) => targetOptions.includes(name) && value !== '')
     .sort((one, other) => targetOptions.indexOf(one.name) - targetOptions.indexOf(other.name))
     .map(({ name, value }) => value ?? name)
-  return shorten(words.map(word => word.replace(/[?#;].*/s, '').replace(/\/\/.*@/s, '//')).join(' '), 200)
+  return shorten(
+    words.map(word => word.replace(/[?#;\uff1f].*/s, '').replace(/\/\/.*@/s, '//')).join(' '),
+    200,
+  )
 }
 
 /** `keepalived.conf` is a valid host name. */
@@ -440,10 +445,11 @@ function addHostCheckLimit({ mode, values }: Call, finding: Finding): Finding {
  * the result is not OK, or if a pattern that never matches makes it OK.
  */
 function describePasted(call: Call, { state }: Finding): string[] {
-  if (state === 'OK' && call.values['invert-regex'] !== true) return []
+  const allCount: boolean = state !== 'OK' || call.values['invert-regex'] === true
+  if (!allCount && !('not-string' in call.values)) return []
   const table: Table = tableOf(call.check, call.mode)
   return listGiven(call).flatMap(({ name, typed, value = '' }) => {
-    const option = table[name]
+    const option = allCount || name === 'not-string' ? table[name] : undefined
     // The message about a missing file has named it.
     if (option === undefined || !('kind' in option) || option.kind.placeholder === 'FILE') return []
     const pasted = blameLookalike(value, () => hasTypographicQuotes(value), option.secret)

@@ -6,7 +6,7 @@ test.each([
   ['\uff18\uff10', "contains a full-width '8' (U+FF18): replace it with '8'"],
   ['192\u30020', "contains a full-width ideographic full stop (U+3002): replace it with '.'"],
   ['\u2013A', "contains a typographic dash (U+2013): replace it with '-'"],
-  ['\u2018a\u2019', `contains a typographic quote (U+2018): replace it with "'"`],
+  ['\u2018a\u2019', `contains a typographic quote (U+2018): replace it with an ASCII single quote`],
   ['a\u00a0b', 'contains a no-break space (U+00A0): replace it with a space'],
   ['a\u200bb', 'contains a zero width space (U+200B): remove it'],
   ['-A -t 192.0.2.10:80', undefined],

@@ -12,6 +12,7 @@ import { explainFate } from '../../lib/cluster/predict/reboot/words.ts'
 import { readSite } from '../../lib/cluster/site/file/read-site.ts'
 import { Refusal } from '../../lib/cluster/site/options/refusal.ts'
 import { readBootAnswer } from '../../lib/cluster/wire/boot.ts'
+import { parseRulesFile } from '../../lib/parsers/ipvs/rules-file.ts'
 import { success } from '../../lib/probe/outcome.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
 import { world } from '../../lib/runtime/real-probes.ts'
@@ -43,6 +44,9 @@ const checkConfig = (text: string): Promise<string> =>
 /** The lines follow those that each instance needs. */
 const instance = (lines: string): string =>
   `vrrp_instance VI_1 {\ninterface eth0\nvirtual_router_id 51\npriority 100\nvirtual_ipaddress {\n192.0.2.10\n}\n${lines}\n}\n`
+
+const service = (lines: string): string =>
+  `virtual_server 192.0.2.10 80 {\nlb_algo rr\nlb_kind DR\nprotocol TCP\n${lines}\n}\n`
 
 async function readProxy(reader: ProxyReader, text: string): Promise<string> {
   const paths: string[] = [folder.write('proxy.cfg', text)]
@@ -104,6 +108,7 @@ const readers = {
   'keepalived.conf': checkConfig,
   instance: lines => checkConfig(instance(lines)),
   include: text => checkConfig(`include ${folder.write('part.conf', instance(text))}\n`),
+  '--config': text => askServer('--config', folder.write('servers.conf', text)),
   'site file': async text => {
     try {
       return `${readSite(text, 'site.yaml').notes}`
@@ -148,6 +153,14 @@ const mistakes: readonly Row[] = [
   ['instance', 'unicast_src_ip 192‹.›0.2.2\nunicast_peer {\n192.0.2.‹3›\n}'],
   ['instance', 'virtual_ipaddress_excluded {\n2001‹:›db8::10‹/›64 dev eth‹0›\n}'],
   ['instance', 'notify_master ‹"›‹/›bin/echo‹ ›master"'],
+  ['instance', 'notify_master "/bin/echo ‹-›n‹ ›‹-›-all http‹:›//127.0.0.1/"'],
+  ['instance', 'notify_master "/bin/echo 切换‹ ›-n ‹-›0"'],
+  ['keepalived.conf', `vrrp_script a {\nscript "/bin/sh -c 'kill ‹-›0 1'"\n}\n${instance('')}`],
+  ['keepalived.conf', service('real_server 127.0.0.1 80 {\nMISC_CHECK {\nmisc_path "/bin/ls ‹-›l"\n}\n}')],
+  ['--config', service('real_server 127‹.›0.0.1‹ ›80 {\n}')],
+  ['--config', instance('virtual_ipaddress_excluded {\n192‹.›0.2.77\n}')],
+  ['command line', '--not-string o‹›k'],
+  ['command line', '-k Cookie‹:›sid=secret -u /a‹?›token=secret ‹-›au:secret'],
   ['instance', 'authentication ‹{›\nauth_type ‹P›ASS\nauth_pass‹ ›secret\n}'],
   ['keepalived.conf', `${instance('')}include ‹/›etc/keepalived/none‹.›conf\n`],
   ['keepalived.conf', `vrrp_script 检查‹{›\nscript "/bin/true"\nweight ‹-›20\n}\n${instance('')}`],
@@ -190,6 +203,8 @@ describe.each(mistakes)('%s: %j', (input, template) => {
 test.each<readonly [...Row, state: RegExp]>([
   ['instance', '# 主节点：优先级（高）“一”—　二\nadvert_int 1 ! 间隔，１秒', / OK /],
   ['instance', 'notify_master "/bin/echo 切换：成功，“主” — １"', / OK /],
+  ['instance', 'notify_master "/bin/echo VIP\u3000MASTER\u3000—\u3000切换 ——VIP —主 10–20"', / OK /],
+  ['command line', '--not-string 错误，请重试 -s “new”', / OK /],
   ['instance', 'authentication {\nauth_type PASS\nauth_pass １２，3\n}', / OK /],
   [
     'keepalived.conf',
@@ -225,9 +240,67 @@ test.each<readonly [...Row, state: RegExp]>([
 test.each<Row>([
   ['command line', '-s “好”'],
   ['command line', '-r “ok” --invert-regex'],
+  ['command line', '--not-string “ok”'],
+  ['INI file', '[shop]\nnot-string=“ok”'],
   ['site file', 'cluster: “shop”'],
   ['INI file', '[shop]\ntimeout=“5”'],
   ['password file', '“user:secret”'],
 ])('%s names the quotes in %j', async (input, text) => {
   expect(await readers[input](text)).toMatch(/typographic quote/)
+})
+
+test.each<readonly [words: string[], shown: string]>([
+  [['-k', 'Authorization：Bearer Zq7'], 'U+FF1A'],
+  [['-k', 'Authorization Bearer Zq7'], 'is not a header'],
+  [['-k', '“Authorization:', 'Bearer', 'Zq7”'], 'U+201C'],
+  [['-k', 'Authorization:', 'Bearer', 'Zq7'], 'is used 3 times'],
+  [['–aZq7:Zq7'], "'–a' contains"],
+  [['--authorization:u:Zq7'], 'unknown option'],
+  [['-I', 'http://u:Zq7＠127.0.0.1/'], 'U+FF20'],
+  [['-u', '/a?token=Zq7', '-u', '/b'], "'/b'"],
+])('the mistake in %j does not reveal the secret', async (words, shown) => {
+  const output: string = await askServer(...words)
+  expect(output).toContain(shown)
+  expect(output).not.toContain('Zq7')
+})
+
+test.each(['text', 'prometheus'])('the %s output omits a query after a full-width ?', async format => {
+  const url = `http://${server.host}:${server.port}/a？token=Zq7`
+  expect(await check('check_vip_service', url, '-e', '404', '-v', '--output', format)).not.toContain('Zq7')
+})
+
+test.each<readonly [...Row, replacement: string]>([
+  ['command line', '-r error｜ok --invert-regex', 'an ASCII vertical bar'],
+  ['command line', '-s ＜ok', 'an ASCII less-than sign'],
+  ['command line', '—no-body', "'--'"],
+  ['command line', '—N', "'-'"],
+  ['instance', 'notify_master "/bin/ls —all"', "'--'"],
+  ['instance', 'notify_master "/bin/ls –l"', "'-'"],
+])('%s: %j needs %s', async (input, text, replacement) => {
+  expect(await readers[input](text)).toContain(` with ${replacement}`)
+})
+
+test('keepalived.conf hides a word before #, but not a full-width brace', async () => {
+  for (const line of ['Xéabc#secret', 'abc#secret', 'Xéabc secret'])
+    expect(await readers.instance(line)).not.toMatch(/abc|secret/)
+  const output: string = await readers.instance('authentication ｛\nauth_type PASS\nauth_pass ｛secret\n｝')
+  expect(output).toContain('authentication ｛ has no opening brace')
+  expect(output).not.toContain('secret')
+})
+
+test.each<readonly [text: string, note: string | undefined]>([
+  [service('real_server 127.0.0.1：80 {\n}'), "servers.conf:5 contains a full-width ':'"],
+  [instance('virtual_ipaddress_excluded {\n192.0.2.777\n}'), 'servers.conf:9 contains a mistake'],
+  [`include none.conf\n${instance('')}`, 'servers.conf:1 contains a mistake'],
+  [instance('advert_int x # 间隔：１秒'), undefined],
+])('--config notes what keepalived drops from %j', async (text, note) => {
+  const notes = (await readers['--config'](text)).match(/^note: .*/gm) ?? undefined
+  expect(notes).toEqual(note && [expect.stringContaining(note)])
+})
+
+test('a rules file names the quotes around a scheduler, and means the scheduler', () => {
+  const host = { findHost: () => '192.0.2.1', findPort: () => undefined }
+  const { problems, services } = parseRulesFile('# 调度：“轮询”\n-A -t 192.0.2.10:80 -s “rr”\n', host)
+  expect(problems).toEqual([{ effect: 'skips', line: 2, text: expect.stringContaining('(U+201C)') }])
+  expect(services.map(({ scheduler }) => scheduler)).toEqual(['rr'])
 })

@@ -71,6 +71,7 @@ export const header: Kind<readonly [name: string, value: string]> = {
   expected:
     'a header such as "Accept: text/html" (Connection, Content-Length, Expect, Keep-Alive, Transfer-Encoding and Upgrade are set by the check)',
   example: 'Accept: text/html',
+  mayBeSecret: true,
   parse: text => {
     const [, name = '', value = ''] =
       /^([!#$%&'*+.^_`|~0-9A-Za-z-]+):[ \t]*([\t\x20-\x7e\x80-\xff]*)$/.exec(text) ?? []
@@ -117,6 +118,7 @@ export const postData: Kind<string> = {
   placeholder: 'DATA',
   expected: 'a text without NUL',
   example: 'a=1',
+  mayBeSecret: true,
   parse: text => (text.includes('\0') ? undefined : text),
 }
 

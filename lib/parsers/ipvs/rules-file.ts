@@ -89,6 +89,12 @@ export function parseRulesFile(text: string, host: RulesHost, byShell = false): 
         break
       }
     }
+    // ipvsadm passes any word to the kernel as the scheduler.
+    const pasted = rule instanceof TableError ? undefined : explainLookalike(rule?.entry?.scheduler ?? '')
+    if (pasted !== undefined) {
+      note('skips', `the line ${pasted}`)
+      rule = tryRule(repair(line).replace(/["']/g, ''), host, false)
+    }
     if (rule instanceof TableError) isComplete = false
     else if (rule !== undefined) {
       const key: string | undefined = rule.entry && formatService(rule.entry.service)

@@ -28,9 +28,14 @@ export interface KnownFiles extends ConfigFiles {
   readonly read: ReadConfig
 }
 
+/** A check and the notes about its file need the same reading. */
+const readings = new WeakMap<ConfigFiles, ReadConfig>()
+
 export function readConfigOf(files: ConfigFiles | KnownFiles): ReadConfig {
   const { sources, configId, version } = files
-  return 'read' in files ? files.read : readConfig(sources, { configId, version })
+  return 'read' in files
+    ? files.read
+    : readings.getOrInsertComputed(files, () => readConfig(sources, { configId, version }))
 }
 
 /**

@@ -9,6 +9,8 @@ export interface Kind<T> {
   readonly expected: string
   /** A value that parses, for generated command lines and their tests. */
   readonly example: string
+  /** The value may contain a secret, so a message about a mistake does not repeat it. */
+  readonly mayBeSecret?: true
   parse(text: string): T | undefined
   /** Reads a later value of the option, if that may replace only a part of the earlier one. */
   update?(text: string, earlier: T): T | undefined

@@ -1,5 +1,5 @@
 import minimist from 'minimist'
-import { blameLookalike, toAscii } from '../../core/lookalike.ts'
+import { blameLookalike, explainLookalike, hasTypographicQuotes, toAscii } from '../../core/lookalike.ts'
 import { listSome, quote } from '../../core/text.ts'
 import { hidePassword } from '../../core/typed-host.ts'
 import type { Many, Option, Table, Values } from './option.ts'
@@ -16,6 +16,8 @@ export interface GivenOption {
   /** `-w` or `--warning`, as typed. */
   readonly typed: string
   readonly value: string | undefined
+  /** A plain word after a secret. If the quotes are missing, it is a part of this secret. */
+  readonly followsSecret?: true
 }
 
 type WithValue = Exclude<Option, { type: 'flag' | 'count' }>
@@ -89,15 +91,20 @@ function scan(table: Table, argv: readonly string[], positional: string | undefi
   const given: GivenOption[] = []
   const words = [...argv]
   for (let word = words.shift(); word !== undefined; word = words.shift()) {
-    if (!word.startsWith('-') && resemblesOption(table, word)) refusePasted(word)
+    if (!word.startsWith('-') && resemblesOption(table, word)) refusePasted(table, word)
     // With a number, -n is the option of check_icmp.
     const old = word === '-n' && /^-?\d+$/.test(words[0] ?? '') ? undefined : oldSpellings.get(word)
     if (old !== undefined && Object.hasOwn(table, old)) given.push(take(table, old, word, undefined, words))
     else if (word === '--') {
-      for (const rest of words.splice(0)) given.push(asPositional(rest, positional))
+      for (const rest of words.splice(0)) given.push(asPositional(table, rest, positional))
     } else if (word.startsWith('--')) given.push(scanLong(table, word, words))
     else if (word.startsWith('-') && word.length > 1) given.push(...scanShort(table, word, words))
-    else given.push(asPositional(word, positional))
+    else {
+      const last: GivenOption | undefined = given.at(-1)
+      if (last !== undefined) refuseSplitText(last, word, words)
+      const followsSecret = last?.followsSecret ?? (isSecret(table[last?.name ?? '']) || undefined)
+      given.push({ ...asPositional(table, word, positional), ...(followsSecret && { followsSecret }) })
+    }
   }
   return resolveNumbers(table, given, positional)
 }
@@ -115,21 +122,42 @@ function resolveNumbers(table: Table, given: GivenOption[], positional: string =
 /** True if a word would be an option with ASCII characters. Word processors and web pages replace `-` and `--`. */
 function resemblesOption(table: Table, word: string): boolean {
   const [, name = ''] = /^ *-+([^ =]*)/.exec(toAscii(word)) ?? []
-  return indexTable(table).byLetter.has(name) || listFitting(table, name).length > 0
+  return indexTable(table).byLetter.has(name.charAt(0)) || listFitting(table, name).length > 0
 }
 
-/** Names a lookalike in an invalid word. The message omits what follows `=` or a space: it may be a password. */
-function refusePasted(word: string): void {
-  const typed: string = word.slice(0, /^\s*.*?(?:[\s=\uff1d]|$)/.exec(word)?.[0].length)
-  const cause: string | undefined = blameLookalike(typed)
-  if (cause !== undefined) throw new Mistake(`${quote(typed)} ${cause}`)
+/** A word up to the end of the name of its option. The rest may be a password. */
+function cutValue(word: string): string {
+  return word.slice(0, /^\s*.*?(?:[\s=:]|$)/.exec(toAscii(word, 'visible'))?.[0].length)
 }
 
-function asPositional(word: string, positional: string | undefined): GivenOption {
+/** Names a lookalike in an invalid word, without the value in it. */
+function refusePasted(table: Table, word: string): void {
+  const start: string = cutValue(word)
+  const [, name = ''] = /^ *-(\w[^ =]+)/.exec(word.startsWith('-') ? '' : toAscii(start)) ?? []
+  // Word processors make one dash of two. After any other single dash, a value may follow the first letter.
+  const isLong: boolean = listFitting(table, name).length > 0
+  const typed: string = name === '' || isLong ? start : start.replace(/(?<=\w)[!-~].*/s, '')
+  if (blameLookalike(typed) !== undefined)
+    throw new Mistake(`${quote(typed)} ${explainLookalike(typed, isLong ? '--' : '-')}`)
+}
+
+/** A shell splits a text in typographic quotes into several words. */
+function refuseSplitText({ typed, value = '' }: GivenOption, word: string, words: readonly string[]): void {
+  const isOpen: boolean = hasTypographicQuotes(`${value}"`) && !hasTypographicQuotes(value)
+  if (isOpen && [word, ...words].some(each => hasTypographicQuotes(value + each)))
+    throw new Mistake(`${typed}: the value ${explainLookalike(value)}`)
+}
+
+/** True if no message may repeat the value of an option. */
+function isSecret(option: Option | undefined): boolean {
+  return option?.secret ?? (option !== undefined && 'kind' in option && option.kind.mayBeSecret === true)
+}
+
+function asPositional(table: Table, word: string, positional: string | undefined): GivenOption {
   if (word.trim() === '') return emptyWord
   if (positional === undefined) {
-    refusePasted(word)
-    throw new Mistake(`unexpected argument ${quote(word)}, see --help`)
+    refusePasted(table, word)
+    throw new Mistake(`unexpected argument ${quote(hidePassword(word))}, see --help`)
   }
   return { name: positional, typed: `--${positional}`, value: word }
 }
@@ -189,10 +217,12 @@ function findLong(table: Table, written: string): string {
   if (fits.length > 1) {
     throw new Mistake(`${quote(`--${written}`)} is ambiguous: ${listSome(fits.map(name => `--${name}`))}`)
   }
-  refusePasted(`--${written}`)
+  refusePasted(table, `--${written}`)
   const near = findSynonym(written, Object.keys(table))
   const advice = near === undefined ? 'see --help' : `did you mean --${near}?`
-  throw new Mistake(`unknown option ${quote(`--${written}`)}, ${adviseDirectors(table, written) ?? advice}`)
+  throw new Mistake(
+    `unknown option ${quote(cutValue(`--${written}`))}, ${adviseDirectors(table, written) ?? advice}`,
+  )
 }
 
 /** The commands for a whole cluster take their hosts without an option. */
@@ -219,14 +249,14 @@ function scanShort(table: Table, word: string, words: string[]): GivenOption[] {
   for (let at = 1; at < word.length; at++) {
     const letter = word[at] ?? ''
     const name = indexTable(table).byLetter.get(letter)
-    if (name === undefined) refusePasted(word.slice(0, at + 1))
+    if (name === undefined) refusePasted(table, word.slice(0, at + 1))
     if (name === undefined) throw new Mistake(unknownLetter(table, word, letter))
     const type = table[name]?.type
     if (type === 'flag' || type === 'count') {
       given.push({ name, typed: `-${letter}`, value: undefined })
       continue
     }
-    if (/\s/.test(word.charAt(at + 1))) refusePasted(word)
+    if (/\s/.test(word.charAt(at + 1))) refusePasted(table, word)
     given.push(take(table, name, `-${letter}`, readAttached(table[name], word.slice(at + 1)), words))
     break
   }
@@ -292,7 +322,13 @@ function assign<T extends Table>(table: T, given: readonly GivenOption[]): Value
     if (uses === undefined || option === undefined) continue
     const found: unknown = gathered[name]
     const texts = found === undefined ? [] : [found].flat().map(String)
-    values[name] = readValue(option, texts, uses[0]?.typed ?? name, uses.length)
+    const secret: boolean = isSecret(option) || uses.some(each => each.followsSecret)
+    values[name] = readValue(
+      secret ? { ...option, secret } : option,
+      texts,
+      uses[0]?.typed ?? name,
+      uses.length,
+    )
   }
   return values as Values<T>
 }
@@ -323,7 +359,8 @@ function readValue(option: Option, texts: readonly string[], typed: string, uses
     return texts.flatMap(text => splitList(option, text)).map(text => readText(option, text, typed))
   }
   if (option.lastWins === undefined && texts.some(text => text !== texts[0])) {
-    const shown = option.secret === true ? '' : ` (${texts.map(each => quote(each, 30)).join(', ')})`
+    const shown =
+      option.secret === true ? '' : ` (${texts.map(each => quote(hidePassword(each), 30)).join(', ')})`
     throw new Mistake(`${typed} is used ${texts.length} times${shown}, expected once`)
   }
   if (texts.length > 0)
@@ -349,7 +386,11 @@ function readText(option: WithValue, text: string, typed: string, earlier?: unkn
   const value = earlier !== undefined && kind.update ? kind.update(text, earlier) : kind.parse(text)
   if (value !== undefined) return value
   const shown = option.secret === true ? 'the value' : quote(hidePassword(text))
-  const cause = blameLookalike(text, plain => isValid(option, plain), option.secret)
+  const cause = blameLookalike(
+    text,
+    plain => isValid(option, plain) || hasTypographicQuotes(text),
+    option.secret,
+  )
   if (cause !== undefined) throw new Mistake(`${typed}: ${shown} ${cause}`)
   const advice = option.kind.advise?.(text)
   const end = advice === undefined ? '' : `, ${advice}`

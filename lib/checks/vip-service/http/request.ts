@@ -28,7 +28,8 @@ export function isWholeUrl(path: string): boolean {
 
 /** The URL of the page without its query, which may be secret. */
 export function formatLink(options: HttpGiven): string {
-  const path: string = pathOf(options).replace(/[?#;].*/s, '')
+  // The last one is a full-width question mark.
+  const path: string = pathOf(options).replace(/(?:[?#;]|%EF%BC%9F).*/s, '')
   if (isWholeUrl(path)) return path
   const authority = formatEndpoint(virtualHostOf(options), options.hostname?.port ?? portOf(options))
   const origin = usesTls(options)

@@ -2,7 +2,7 @@
 
 import { type Action, fix } from '../../../core/action.ts'
 import { decodeBytes, encodeBytes } from '../../../core/bytes.ts'
-import { findLookalikes, type Lookalike, writeFix } from '../../../core/lookalike.ts'
+import { findLookalikes, type Lookalike, toAscii, writeFix } from '../../../core/lookalike.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import { mapFiles, type SourceFile, type Sources } from '../sources.ts'
@@ -33,6 +33,20 @@ const fullWidth = /[\u3001-\u3011\uff01-\uff64]/
 const inAsciiValue = /(?:^|\s)(?:interface|dev|virtualhost|path)\s+"?[^\s"]*$/
 /** The start of the path of a program or an include. */
 const inProgram = /^\s*(?:\w*script|misc_path|include\w?|notify\w*|quorum_\w+)\s+"?([^\s"]*)$/
+/** The start of a script in quotes, up to one of its arguments. */
+const inArguments = /^\s*(?:\w*script|misc_path|notify\w*|quorum_\w+)\s+"[^"\s]+\s[^"]*$/
+
+/**
+ * True if a lookalike breaks the arguments of a script: it begins an option, separates two arguments, or follows the
+ * scheme of a URL. Any other one may belong to a message.
+ * @param before the corrected line before it
+ */
+function breaksArguments(before: string, text: string, { kind, index }: Lookalike): boolean {
+  if (!inArguments.test(before)) return false
+  if (kind === 'space' && /^[\s -~]*$/.test(toAscii(text))) return true
+  const around: string = `${before.slice(-5)}\0${toAscii(text.slice(index, index + 4))}`
+  return /(?:[ \t]\0|\0 )(?:-\w|--[a-z])|[ \t]-\0-[a-z]|https?\0:\/\//.test(around)
+}
 
 /**
  * Finds the lookalikes of a line, and corrects them. Comments, texts in double quotes, the punctuation of Chinese
@@ -53,13 +67,22 @@ export function findPasted(line: string): { readonly found: Pasted[]; readonly c
     next = index
     const program: string | undefined = inProgram.exec(corrected)?.[1]
     const isSyntax: boolean =
-      inAsciiValue.test(corrected) || program === '' || (program !== undefined && kind === 'space')
+      inAsciiValue.test(corrected) ||
+      program === '' ||
+      (program !== undefined && kind === 'space') ||
+      breaksArguments(corrected, text, lookalike)
     const isQuoted: boolean = text.slice(0, index).split('"').length % 2 === 0
     if (isInText || (isQuoted && !isSyntax && kind !== 'invisible')) continue
     // Another rule reports a byte order mark at the beginning of the file.
     if (index === 0 && character === '\ufeff') continue
     const bytes: string = encodeBytes(written.charAt(index))
-    const ascii: string = isSeparator(lookalike.ascii, corrected, text[index + 1]) ? ' ' : lookalike.ascii
+    // Word processors make an em dash of the two dashes of a long option.
+    const isLongOption: boolean = isQuoted && /^ \u2014[a-z]{3}/.test(text.slice(index - 1, index + 4))
+    const ascii: string = isSeparator(lookalike.ascii, corrected, text[index + 1])
+      ? ' '
+      : isLongOption
+        ? '--'
+        : lookalike.ascii
     const rule = isSyntax || !fullWidth.test(character) ? ruleOfKind[kind] : undefined
     found.push({ ...lookalike, ascii, index: corrected.length, start, bytes, rule })
     corrected += ascii

@@ -28,9 +28,9 @@ export function findSecretLines(lines: readonly string[]): (at: number) => Stret
 /** Braces, fixed values, small numbers and addresses. The last ones may follow a key of ldirectord. */
 const plainValue =
   /^(?:[{}]*|[:=]|DR|NAT|TUN|TCP|UDP|PASS|MASTER|BACKUP|w?(?:rr|lc)|\d{1,3}|(?:[a-z]+=)?\d{1,3}(?:\.\d{1,3}){3}(?:[/:]\d{1,5})?|[\da-f]*:[\da-f]*:[\da-f:/]*)$/
-/** Also in another language, or the id of a director. */
+/** Also in a script other than Latin, or the id of a director. */
 const keywordForm =
-  /^(?:[a-z]+(?:_[a-z\d]+)*|[A-Z]+(?:_[A-Z]+)+|[A-Za-z]{0,20}[\x80-\xff][A-Za-z\x80-\xff]{0,40}|@\w+)$/
+  /^(?:[a-z]+(?:_[a-z\d]+)*|[A-Z]+(?:_[A-Z]+)+|[A-Za-z]{0,20}[\xc6-\xff][A-Za-z\x80-\xff]{0,40}|@\w+)$/
 
 /** A keyword before its value, with punctuation or a pasted character between them. */
 const gluedKeyword = /^([\w.-]+)(?:[:=;,\x80-\xff]+|$)/
@@ -43,9 +43,11 @@ export function findForeignPart(line: string, { column, length }: Mark): Stretch
   const keyword: string = line.slice(column - 1, end)
   // The mark does not show where the text of a definition ends.
   if (keyword.startsWith('$')) return undefined
+  // Before a comment character, any beginning of a password may look like a word.
+  const isWhole: boolean = !/[#!]/.test(line.charAt(end))
   const isShown: boolean =
     plainValue.test(keyword) ||
-    [keyword, withoutAccents(decodeBytes(keyword))].some(each => keywordForm.test(each)) ||
+    (isWhole && [keyword, withoutAccents(decodeBytes(keyword))].some(each => keywordForm.test(each))) ||
     looksLikeKeyword(keyword.replace(/[\x80-\xff]+\d{0,3}/g, '').toLowerCase()) ||
     isGluedSetting(keyword)
   const [glued = '', name = ''] = gluedKeyword.exec(keyword) ?? []

@@ -34,6 +34,9 @@ const beforeSecrets: readonly RegExp[] = [
 const pastedSpace =
   /\xc2\xa0|\xe2\x80[\x80-\x8a\xaf]|\xe3\x80\x80|(?<![\x80-\xff])\xa0|[\u2000-\u200a\u202f\u3000]/g
 
+/** A full-width brace alone, in bytes or decoded. */
+const pastedBrace = /^(?:\xef\xbd[\x9b\x9d]|[\uff5b\uff5d])$/
+
 /** `notify_up "/bin/x a b" USER GROUP` */
 const account = /^([ \t]*(?:notify|quorum_)\w*[ \t]+"[^"]*")(?:[ \t]+[a-z_][a-z\d_.-]*){1,2}[ \t\r]*$/
 
@@ -52,7 +55,7 @@ export function findSecret(line: string, from = longest): Stretch | undefined {
   let end = account.exec(head)?.[1]?.length ?? line.length
   while (end > start && ' \t\r{}"\\'.includes(line.charAt(end - 1))) end--
   while (start < end && ' \t"'.includes(line.charAt(start))) start++
-  return start < end ? { start, end } : undefined
+  return start < end && !pastedBrace.test(line.slice(start, end)) ? { start, end } : undefined
 }
 
 /** A line of keepalived.conf, or a part of one, without its secrets. */

@@ -61,7 +61,7 @@ export const fileRules = {
   },
   'typographic-character': {
     state: 'WARNING',
-    when: 'a line contains a typographic quote or dash outside of comments and quotes, or a full-width character in an interface, a virtualhost or a path',
+    when: 'a line contains a typographic quote or dash outside of comments and quotes, a typographic dash before an option of a script, or a full-width character in an interface, a virtualhost or a path',
     silence: takenForLetter,
   },
   'long-line': {

@@ -1,0 +1,61 @@
+/** Why the model may lack a VIP, a virtual server or a real server that the author of the file has meant. */
+
+import { type ConfigRule, losesBlocks } from './config-rule.ts'
+import { findPasted } from './file/pasted.ts'
+import type { Model } from './model.ts'
+import { readConfig, readConfigOf } from './read.ts'
+import { type ParserRule, parserRules } from './rules.ts'
+import type { ConfigFiles } from './sources.ts'
+import { oldestVersion } from './version.ts'
+
+const dropping: readonly ParserRule[] = [
+  'vip-refused',
+  'vrrp-block-refused',
+  'invalid-virtual-server',
+  'invalid-real-server',
+  'invalid-group-entry',
+  'no-real-servers',
+  'family-mismatch',
+  'unknown-group',
+  'group-family',
+]
+
+function mayDrop(rule: ParserRule): boolean {
+  const { explains }: ConfigRule = parserRules[rule]
+  return dropping.includes(rule) || explains === losesBlocks.explains
+}
+
+/** Names the first such mistake by its place. It does not quote the line, which may contain a secret. */
+export function describeDropped(files: ConfigFiles): string | undefined {
+  const marks = readConfigOf(files).diagnostics.flatMap(({ rule, mark }) => (mayDrop(rule) && mark) || [])
+  const { main, includes } = files.sources
+  const all = [main, ...includes.values()].flat()
+  const places = marks.slice(0, 10).map(({ file, line }) => {
+    const text: string = all.find(({ path }) => path === file)?.text.split('\n', line)[line - 1] ?? ''
+    return { place: `${file}:${line}`, pasted: findPasted(text).found[0]?.name }
+  })
+  // A lookalike also causes mistakes in the lines before it, such as an empty virtual server.
+  const first = places.find(({ pasted }) => pasted) ?? places[0]
+  return (
+    first &&
+    `${first.place} contains ${first.pasted ?? 'a mistake'}, so this check may miss a VIP or a server: run check_keepalived_config on this file`
+  )
+}
+
+/** A longer file is not read a second time. */
+const maxLines = 2_000
+
+/** False if the oldest version finds the same VIPs and servers as the one that has read the files. */
+export function dependsOnVersion(files: ConfigFiles): boolean {
+  const { model, parsed } = readConfigOf(files)
+  if (parsed.lines > maxLines) return true
+  const oldest = readConfig(files.sources, { configId: files.configId, version: oldestVersion })
+  return formatAddresses(model) !== formatAddresses(oldest.model)
+}
+
+function formatAddresses({ instances, virtualServers }: Model): string {
+  return JSON.stringify(
+    [instances, virtualServers],
+    ['vips', 'targets', 'realServers', 'protocol', 'address', 'first', 'last', 'port', 'fwmark'],
+  )
+}
