@@ -103,7 +103,8 @@ function scan(table: Table, argv: readonly string[], positional: string | undefi
       const last: GivenOption | undefined = given.at(-1)
       if (last !== undefined) refuseSplitText(last, word, words)
       const followsSecret = last?.followsSecret ?? (isSecret(table[last?.name ?? '']) || undefined)
-      given.push({ ...asPositional(table, word, positional), ...(followsSecret && { followsSecret }) })
+      const plain: GivenOption = asPositional(table, word, positional)
+      given.push(followsSecret && plain !== emptyWord ? { ...plain, followsSecret } : plain)
     }
   }
   return resolveNumbers(table, given, positional)
@@ -127,7 +128,7 @@ function resemblesOption(table: Table, word: string): boolean {
 
 /** A word up to the end of the name of its option. The rest may be a password. */
 function cutValue(word: string): string {
-  return word.slice(0, /^\s*.*?(?:[\s=:]|$)/.exec(toAscii(word, 'visible'))?.[0].length)
+  return word.slice(0, /^\s*.*?(?:[^\S\n]|[=:]|$)/s.exec(toAscii(word, 'visible'))?.[0].length)
 }
 
 /** Names a lookalike in an invalid word, without the value in it. */
