@@ -69,7 +69,7 @@ export function renderKeepalivedPage(): string {
     '| `--keepalived-version` | the given one |',
     '| keepalived runs | that of its program. After an upgrade without a restart, only root still finds the old one. |',
     '| keepalived does not run | that of /usr/local/sbin/keepalived, or else /usr/sbin/keepalived |',
-    `| a copy from another host, or no keepalived | ${newestVersion}, with a note. If a correct file has a problem with another version, the first line of check_keepalived_config names that version. |`,
+    `| a copy from another host, or no keepalived | ${newestVersion}, with a note in check_keepalived_config. If a correct file has a problem with another version, its first line names that version. The other checks only add the note if the oldest version would read other VIPs or servers, or if the file has more than 2,000 lines. |`,
     `| older than ${oldestVersion} | ${oldestVersion}, with a note in check_keepalived_config |`,
     `| newer than ${newestVersion}, or unreadable | ${newestVersion}, with a note in check_keepalived_config |`,
     '',
