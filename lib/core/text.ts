@@ -74,3 +74,7 @@ export function plural(number: number, one: string, several: string): string {
 export function withVerb(names: readonly string[], one = 'is', several = 'are', most = 5): string {
   return `${joinWords(names, most)} ${plural(names.length, one, several)}`
 }
+
+export function upperFirst(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1)
+}

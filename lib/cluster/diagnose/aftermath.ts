@@ -2,14 +2,15 @@ import type { Cluster } from '../model/cluster.ts'
 import { listRootUpsets } from '../model/evaluate/flapping.ts'
 import type { Fault } from '../model/fault.ts'
 import type { Problem } from '../model/problem.ts'
+import { problemsOf } from '../model/problem.ts'
 import { isExplained, isTrace } from '../model/sightings/troubles.ts'
 
 /** Each upset changes the roles twice. With its default threshold, the rule flapping accepts so many. */
 const usualUpsets: number = 2
 
 /** The fault consists of log lines and changes of role that belong to an earlier incident. */
-export function isAftermath({ alike, consequences }: Fault, cluster: Cluster): boolean {
-  return [...alike, ...consequences].every(each => isTrace(each) && hasIncident(each, cluster))
+export function isAftermath(fault: Fault, cluster: Cluster): boolean {
+  return problemsOf(fault).every(each => isTrace(each) && hasIncident(each, cluster))
 }
 
 function hasIncident({ rule, host, values: { seconds, instance } }: Problem, cluster: Cluster): boolean {

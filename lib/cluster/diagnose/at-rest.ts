@@ -13,7 +13,7 @@ import { contradictsRoles, listGeneralDoubts } from '../predict/doubts.ts'
 import { predictFailures, predictServerFailures } from '../predict/failures.ts'
 import { makeOutlook, type Outlook, type Weakness } from '../predict/outlook/outlook.ts'
 import type { Prediction } from '../predict/prediction.ts'
-import { makeGap } from '../predict/words.ts'
+import { adviseUpgrade, makeGap } from '../predict/words.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import { repeatsFault } from './repeats.ts'
 import { listMovingVips, listUnrest, type Unrest } from './unrest.ts'
@@ -151,6 +151,6 @@ function describeOlder(names: string): Gap {
   return {
     subject,
     reason: `the trackers of ${names} are unknown`,
-    actions: [fix(`Install version 0.10.0 or later of nagios-plugins-lvs on ${names}`)],
+    actions: [adviseUpgrade(names)],
   }
 }

@@ -2,7 +2,7 @@ import { isProven } from '../../probe/host/health/verdict.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Fault } from '../model/fault.ts'
 import type { Service } from '../model/parts.ts'
-import { doClientsNotice, isOfWebsite, type Problem } from '../model/problem.ts'
+import { doClientsNotice, isOfWebsite, type Problem, problemsOf } from '../model/problem.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import { keyForClients } from '../site/plan/address-index.ts'
 import type { ConfiguredServer, HealthCheck, PageRequest } from '../wire/layout.ts'
@@ -10,10 +10,10 @@ import type { CheckGap, Disagreement } from './details.ts'
 
 /** Compares the health checks of a fault with what the monitoring host has asked as a client. */
 export function findDisagreement(fault: Fault, cluster: Cluster): Disagreement | undefined {
-  const { cause, alike, consequences, uncertain } = fault
+  const { cause, uncertain } = fault
   if (isOfWebsite(cause)) return undefined
   if (cause.check === 'check_ipvs_drift') return findWrong(cause, cluster)
-  const certain = [...alike, ...consequences].filter(each => !uncertain.has(each))
+  const certain = problemsOf(fault).filter(each => !uncertain.has(each))
   // This health check sees the failure, but keepalived does not react.
   if (certain.some(({ rule }) => rule === 'failed-server-used')) return undefined
   // The sentence is about the service of its cause. Other services may have other health checks.

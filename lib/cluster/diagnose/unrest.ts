@@ -1,12 +1,12 @@
 /** The instances whose roles are broken or changing. */
 
 import { groupAlike } from '../../core/group-alike.ts'
-import type { DescribedInstance } from '../../parsers/keepalived/configuration.ts'
 import { findPriority } from '../../simulation/vrrp/priority.ts'
 import { isSameTracker, listWatches } from '../../simulation/vrrp/trackers.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { findRole } from '../model/hosts.ts'
 import { contradictsRoles } from '../predict/doubts.ts'
+import { listVipAddresses } from '../predict/moves.ts'
 import { hasKeepalived } from '../predict/other-servers.ts'
 
 /** The VIPs whose failover is not predicted: the result would only repeat a fault, or would be over in a moment. */
@@ -32,7 +32,10 @@ export function* listUnrest(cluster: Cluster): Generator<Unrest> {
     for (const instance of director.model.instances) {
       const tracker = listWatches(instance).find(watch => failing.some(each => isSameTracker(each, watch)))
       if (tracker !== undefined)
-        yield { vips: listAddresses(instance), reason: `${tracker.name} already fails on ${director.name}` }
+        yield {
+          vips: listVipAddresses([instance]),
+          reason: `${tracker.name} already fails on ${director.name}`,
+        }
     }
   }
   const holders = Map.groupBy(
@@ -56,16 +59,12 @@ export function* listUnrest(cluster: Cluster): Generator<Unrest> {
   yield* listDueTakeovers(cluster)
 }
 
-function listAddresses({ vips }: DescribedInstance): string[] {
-  return vips.map(({ address }) => address)
-}
-
 /** A director has come back, and takes its VIPs when its preempt_delay has ended. */
 function listDueTakeovers({ situation: { directors } }: Cluster): Unrest[] {
   const all = directors.flatMap(({ name: host, model, instances }) =>
     model.instances.flatMap(instance => {
       const { name, candidate } = instance
-      const vips: string[] = listAddresses(instance)
+      const vips: string[] = listVipAddresses([instance])
       return candidate ? { key: vips[0] ?? name, host, vips, role: instances[name]?.role, candidate } : []
     }),
   )
@@ -88,7 +87,7 @@ export function listMovingVips(unrest: readonly Unrest[], { directors, vips: all
   const moving = new Set(unrest.flatMap(({ vips = [] }) => vips))
   for (const { model } of directors)
     for (const members of groupAlike(model.instances, each => each.candidate?.group ?? each)) {
-      const vips: string[] = members.flatMap(listAddresses)
+      const vips: string[] = listVipAddresses(members)
       if (vips.some(vip => moving.has(vip))) for (const vip of vips) moving.add(vip)
     }
   for (const { address, floating } of all) if (floating) moving.add(address)

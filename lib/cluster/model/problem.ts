@@ -129,3 +129,11 @@ export function findBasis(problem: Problem): Basis {
 export function isBrief({ rule, values: { lasted = minSecondsForMail } }: Problem): boolean {
   return hasTrait(rule, 'of traffic') && lasted < minSecondsForMail
 }
+
+/** The problems that share the cause of a fault, and their consequences. */
+export function problemsOf({
+  alike,
+  consequences,
+}: Readonly<Record<'alike' | 'consequences', readonly Problem[]>>): Problem[] {
+  return [...alike, ...consequences]
+}

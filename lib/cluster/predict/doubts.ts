@@ -1,7 +1,7 @@
 /** Sentences about what a prediction cannot tell. */
 
 import { promoteSecondaries } from '../../checks/keepalived-config/pair/explain-obstacle.ts'
-import { type Action, elsewhere, fix, look, orElse } from '../../core/action.ts'
+import { type Action, elsewhere, fix, orElse } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { mostTrackers } from '../../parsers/keepalived/candidate.ts'
 import type { Doubt } from '../../simulation/vrrp/course.ts'
@@ -11,7 +11,7 @@ import type { Director } from '../model/parts.ts'
 import type { Concern, Problem } from '../model/problem.ts'
 import type { ReasonId } from '../rules/concerns.ts'
 import { adviseReload } from './gaps.ts'
-import { cannotPredict } from './words.ts'
+import { adviseUpgrade, cannotPredict, checkLogAccess, findCauseOn } from './words.ts'
 
 export type Explanation = Pick<Concern, 'actions' | 'location'> & { readonly because: string }
 
@@ -20,7 +20,7 @@ function because(text: string, ...actions: readonly Action[]): Explanation {
 }
 
 export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluster): Explanation {
-  const findCause = look(`Find the cause on ${director}`, 'lvs-checks status')
+  const findCause = findCauseOn(director)
   switch (kind) {
     case 'silent': {
       const silence = cluster.problems.find(each => each.host === director && each.state === 'UNKNOWN')
@@ -34,8 +34,7 @@ export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluste
     case 'tracker unseen':
       return because(
         `no log shows whether ${subject ?? 'a tracker'} succeeds on ${director}`,
-        adviseReload(director, cluster) ??
-          look(`Find out on ${director} why the agent has no log`, 'lvs-checks permissions'),
+        adviseReload(director, cluster) ?? checkLogAccess(director),
       )
     case 'no candidate': {
       const shorten: string = `Remove trackers: the limit for an instance with its sync group is ${mostTrackers}`
@@ -44,7 +43,7 @@ export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluste
         return because(`an instance of ${director} has more than ${mostTrackers} trackers`, fix(shorten))
       return because(
         `${director} has not described its trackers`,
-        fix(`Install version 0.10.0 or later of nagios-plugins-lvs on ${director}`),
+        adviseUpgrade(director),
         orElse(fix(shorten)),
       )
     }

@@ -7,12 +7,11 @@ import type { DescribedInstance } from '../../parsers/keepalived/configuration.t
 import type { Director, Event, Tracked } from '../../simulation/situation.ts'
 import { isSameTracker, listTracked, listWatches } from '../../simulation/vrrp/trackers.ts'
 import type { Cluster } from '../model/cluster.ts'
-import { nameService } from '../model/names.ts'
 import type { Concern } from '../model/problem.ts'
 import { addDirectors, addServers, assess } from './assess.ts'
 import { blame, findBrokenScript, isCertain } from './broken.ts'
 import { describePromotions, listPromotions } from './leaders.ts'
-import { findSimulated, makeIdleEvent } from './moves.ts'
+import { findSimulated, listVipAddresses, makeIdleEvent } from './moves.ts'
 import { describeQuestion, type Prediction, sortConcerns, stateOf } from './prediction.ts'
 import { listKnownPrograms, listSelfFinding, predictUntracked } from './programs.ts'
 import { findServerOn, findUsedServer, listPrograms } from './services/places.ts'
@@ -21,7 +20,7 @@ import { listSubjects } from './services/subjects.ts'
 import { judgeUnknownPools } from './services/takeover.ts'
 import { explainStay } from './stay.ts'
 import { applyStopper, qualifyScripts } from './stoppers.ts'
-import { cannotPredict } from './words.ts'
+import { cannotPredict, joinServices, unpredictable } from './words.ts'
 
 /** A director dies, or one of its trackers fails. */
 export interface Failure {
@@ -57,8 +56,7 @@ export function predictServerFailures(cluster: Cluster): Prediction[] {
 function listFailures(director: Director): Failure[] {
   const { name: host, keepalived, failing } = director
   if (keepalived === 'host down') return []
-  const isIntact = ({ kind, name }: Tracked) =>
-    !failing.some(each => each.kind === kind && each.name === name)
+  const isIntact = (tracker: Tracked) => !failing.some(each => isSameTracker(each, tracker))
   const trackers = keepalived === 'stopped' ? [] : listTracked(director).filter(isIntact)
   return [{ host }, ...trackers.map(tracker => ({ host, tracker }))]
 }
@@ -168,11 +166,10 @@ function judgeBrokenTracker({ host, tracker }: Failure, cluster: Cluster): Conce
     watch &&
     findBrokenScript(cluster, host, { keyword: 'script', tracker: watch.name, program: watch.program })
   if (problem === undefined) return []
-  const vips: string[] = users.flatMap(each => each.vips.map(({ address }) => address))
+  const vips: string[] = listVipAddresses(users)
   const instances: string[] = users.map(({ name }) => name)
   const common = { ...blame(problem, cluster), about: { host, vips, instances, trackers: [tracker.name] } }
-  if (!isCertain(problem))
-    return { ...common, rule: 'cannot-predict', state: 'UNKNOWN', text: 'keepalived may not notice it' }
+  if (!isCertain(problem)) return { ...common, ...unpredictable, text: 'keepalived may not notice it' }
   const text: string = `keepalived does not notice it, and keeps ${joinWords(vips, 3) || 'the role MASTER'} there`
   return { ...common, rule: 'vip-would-stay', state: 'CRITICAL', text }
 }
@@ -186,7 +183,7 @@ function adviseTracking(host: string, cluster: Cluster): Concern | [] {
       candidate?.trackers.every(({ kind }) => kind === 'interface' || kind === 'bfd') &&
       candidate.group === undefined,
   )
-  const vips = blind.flatMap(each => each.vips.map(({ address }) => address))
+  const vips = listVipAddresses(blind)
   const known = new Set(listKnownPrograms(host, cluster).flatMap(each => each.services))
   const services = listPrograms(cluster, new Set(vips)).filter(({ key }) => !known.has(key))
   if (services.length === 0) return []
@@ -196,7 +193,7 @@ function adviseTracking(host: string, cluster: Cluster): Concern | [] {
   return {
     rule: 'service-untracked',
     state: 'OK',
-    text: `its VIP moves, but not if only the program behind ${joinWords(services.map(nameService), 3)} dies`,
+    text: `its VIP moves, but not if only the program behind ${joinServices(services)} dies`,
     because,
     actions: [elsewhere(action)],
     about: { host, instances, services: services.map(({ key }) => key) },

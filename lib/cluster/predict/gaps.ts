@@ -104,3 +104,11 @@ function listUnread(director: string, cluster: Cluster): Gap[] {
     actions: first.actions.map(elsewhere),
   }))
 }
+
+/** The gap that explains why the proxy on a director has not shown all its pools. */
+export function findProxyGap(director: string, { gaps }: Cluster): Gap | undefined {
+  return gaps.find(
+    ({ host, check, subject }) =>
+      host === director && check === 'check_lvs_realserver' && subject !== storeGap,
+  )
+}

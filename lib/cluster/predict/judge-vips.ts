@@ -13,7 +13,14 @@ import { type Explanation, explainDoubt } from './doubts.ts'
 import { explainStandby } from './leaders.ts'
 import { findGap, findSimulated, hasMoved, listNames, type Move } from './moves.ts'
 import { explainStay } from './stay.ts'
-import { findCause, fitToHost, formatPlace, formatSeconds } from './words.ts'
+import {
+  describeUnknownHolder,
+  findCause,
+  fitToHost,
+  formatPlace,
+  formatSeconds,
+  unpredictable,
+} from './words.ts'
 
 /** Seconds without an answer: a usual tracked script needs less than the first, and clients give up before the second. */
 const gaps = { slow: 30, harmful: 120 }
@@ -48,9 +55,8 @@ function findFate(move: Move, cluster: Cluster): Fate | undefined {
   const { doubt, after, isRestless, shared } = move
   if (doubt !== undefined)
     return {
-      rule: 'cannot-predict',
-      state: 'UNKNOWN',
-      describe: names => `the next holder of ${joinWords(names, 3)} is unknown`,
+      ...unpredictable,
+      describe: names => describeUnknownHolder(joinWords(names, 3)),
       values: { reason: doubt.kind, director: doubt.director },
       ...explainDoubt(doubt, cluster),
     }
@@ -96,8 +102,7 @@ function judgeEndOfSplit(
     ? fitToHost(cluster, holder, fix(`Afterwards, restart keepalived on ${holder}`, daemon.restart))
     : elsewhere(fix(`Afterwards, announce each VIP on ${holder}`, joinCommands(commands)))
   return {
-    rule: 'cannot-predict',
-    state: 'UNKNOWN',
+    ...unpredictable,
     describe: names => `clients of ${joinWords(names, 3)} may keep sending to ${joinWords(others)}`,
     because: `${holder} is MASTER already, so it may send no gratuitous ARP when the split brain ends`,
     actions: [announce],

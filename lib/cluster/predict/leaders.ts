@@ -9,6 +9,7 @@ import type { Cluster } from '../model/cluster.ts'
 import { listFollowers } from '../model/leaderships.ts'
 import type { Concern } from '../model/problem.ts'
 import { findSimulated, hasMoved, listNames, type Move } from './moves.ts'
+import { serviceFails } from './words.ts'
 
 function fails({ failing }: Director, script: string): boolean {
   return failing.some(({ kind, name }) => kind === 'script' && name === script)
@@ -74,8 +75,7 @@ export function judgeLeaders(moves: readonly Move[], after: Situation, { leaders
       )
       if (arrived.length === 0 || !fails(director, script)) return []
       return {
-        rule: 'service-would-fail',
-        state: 'CRITICAL',
+        ...serviceFails,
         text: `${host} takes over ${joinWords(arrived.flatMap(listNames), 3)}, although it is not the leader`,
         because: `the leader script ${script} fails there`,
         actions: [adviseSwitch(host)],

@@ -1,6 +1,7 @@
 /** The VIPs in a series of events. */
 
 import { joinWords } from '../../core/text.ts'
+import type { DescribedInstance } from '../../parsers/keepalived/configuration.ts'
 import type { Leaders } from '../../simulation/ipvs/holders.ts'
 import type { Director, Event, Seconds, Situation, Tracked } from '../../simulation/situation.ts'
 import type { VipCourse } from '../../simulation/vrrp/course.ts'
@@ -8,6 +9,7 @@ import { play } from '../../simulation/vrrp/play.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Vip } from '../model/parts.ts'
 import { findInstance } from '../wire/floating.ts'
+import { findMax } from './prediction.ts'
 import { formatSeconds } from './words.ts'
 
 export interface Move extends VipCourse {
@@ -24,7 +26,7 @@ export function playAll(
   let moves: readonly Move[] = []
   for (const event of events) {
     const course = play(after, event)
-    const earlier = new Map(moves.flatMap(move => listKeys(move).map(key => [key, move] as const)))
+    const earlier = indexCourses(moves)
     after = course.after
     moves = course.vips.map(own => {
       const delay: Seconds | undefined = event.kind === 'stops' && hasMoved(own) ? event.delay : undefined
@@ -55,21 +57,21 @@ export function makeIdleEvent({ situation }: Cluster): Event {
 function explainUnchanged(moves: readonly Move[], { situation }: Cluster): readonly Move[] {
   const isOpen = (each: Move) => each.after.length !== 1 && each.obstacles.length === 0 && !hasMoved(each)
   if (!moves.some(isOpen)) return moves
-  const reasons = presentObstacles.getOrInsertComputed(situation, ({ directors }) => {
+  const present = presentCourses.getOrInsertComputed(situation, ({ directors }) => {
     const running = directors.filter(({ keepalived }) => keepalived === 'running').slice(0, 1)
     const courses = running.flatMap(
       ({ name, model }) => play(situation, { kind: 'reloads', director: name, model }).vips,
     )
-    return new Map(courses.flatMap(each => listKeys(each).map(key => [key, each.obstacles] as const)))
+    return indexCourses(courses)
   })
   return moves.map(each =>
-    isOpen(each) ? { ...each, obstacles: reasons.get(listKeys(each)[0] ?? '') ?? [] } : each,
+    isOpen(each) ? { ...each, obstacles: present.get(listKeys(each)[0] ?? '')?.obstacles ?? [] } : each,
   )
 }
 
-const presentObstacles = new WeakMap<Situation, ReadonlyMap<string, VipCourse['obstacles']>>()
+const presentCourses = new WeakMap<Situation, ReadonlyMap<string, VipCourse>>()
 
-function listKeys({ vips, instance }: VipCourse): readonly string[] {
+export function listKeys({ vips, instance }: VipCourse): readonly string[] {
   return vips.length > 0 ? vips : [`instance ${instance}`]
 }
 
@@ -150,7 +152,7 @@ export function findGap(move: VipCourse): Seconds | undefined {
 
 /** The longest time without an answer. undefined if nobody would notice it. */
 export function formatLongestGap(courses: readonly VipCourse[]): string | undefined {
-  const seconds = courses.reduce((most, each) => Math.max(most, findGap(each)?.most ?? 0), 0)
+  const seconds = findMax(courses, each => findGap(each)?.most)
   return seconds < 0.05 ? undefined : formatSeconds(seconds)
 }
 
@@ -175,4 +177,13 @@ export function findLeaders(cluster: Cluster): Leaders {
     }
     return leaders
   })
+}
+
+/** Maps each key of `listKeys` to its course. */
+export function indexCourses<Course extends VipCourse>(courses: readonly Course[]): Map<string, Course> {
+  return new Map(courses.flatMap(each => listKeys(each).map(key => [key, each] as const)))
+}
+
+export function listVipAddresses(instances: readonly DescribedInstance[]): string[] {
+  return instances.flatMap(({ vips }) => vips.map(({ address }) => address))
 }

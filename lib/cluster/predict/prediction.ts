@@ -111,3 +111,8 @@ export function addUpKnown(numbers: readonly (number | undefined)[]): number | u
 export function addUp<Item>(items: readonly Item[], countOf: (item: Item) => number | undefined): number {
   return items.reduce((sum, each) => sum + (countOf(each) ?? 0), 0)
 }
+
+/** The largest of the values, but at least 0. */
+export function findMax<Item>(items: readonly Item[], numberOf: (item: Item) => number | undefined): number {
+  return items.reduce((max, each) => Math.max(max, numberOf(each) ?? 0), 0)
+}

@@ -9,7 +9,7 @@ import { describeProblem, nameService } from '../model/names.ts'
 import { type Concern, doClientsNotice, isOfWebsite, type Problem } from '../model/problem.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import type { Move } from './moves.ts'
-import { findCause } from './words.ts'
+import { findCause, unpredictable } from './words.ts'
 
 type Fate = 'cured' | 'lasts' | 'unknown'
 
@@ -91,7 +91,7 @@ function describeRest(lasts: readonly Problem[], unknown: readonly Problem[], cl
   }
   if (lasts.length === 0) {
     const text = `it is unknown whether that ends the trouble of ${joinWords(names, 3) || 'clients'}`
-    return [{ rule: 'cannot-predict', state: 'UNKNOWN', text, ...common }]
+    return [{ ...unpredictable, text, ...common }]
   }
   const state = lasts.some(each => each.state === 'CRITICAL') ? 'CRITICAL' : 'WARNING'
   const [one, several] =

@@ -10,7 +10,6 @@ import type { Watch } from '../../parsers/keepalived/candidate.ts'
 import type { DescribedInstance } from '../../parsers/keepalived/configuration.ts'
 import { isSameTracker, keyOf, listWatches } from '../../simulation/vrrp/trackers.ts'
 import type { Cluster } from '../model/cluster.ts'
-import { nameService } from '../model/names.ts'
 import type { Service } from '../model/parts.ts'
 import type { Concern } from '../model/problem.ts'
 import { listGeneralDoubts } from './doubts.ts'
@@ -18,7 +17,7 @@ import { findSimulated } from './moves.ts'
 import { makePrediction, type Prediction } from './prediction.ts'
 import { listPrograms } from './services/places.ts'
 import { explainStay } from './stay.ts'
-import { findCause, makeGap } from './words.ts'
+import { findCause, joinServices, makeGap } from './words.ts'
 
 type Sight = 'notices' | 'may notice' | 'blind'
 
@@ -142,7 +141,7 @@ function reportUntracked(host: string, { name }: OwnProgram, blind: readonly Dep
   return {
     rule: 'service-untracked',
     state: 'CRITICAL',
-    text: `${withVerb(vips, 'stays', 'stay', 3)} there, and clients of ${joinWords(services.map(nameService), 3)} get no answer`,
+    text: `${withVerb(vips, 'stays', 'stay', 3)} there, and clients of ${joinServices(services)} get no answer`,
     because: reasons.length === 0 ? start : `${start}: ${joinWords([...new Set(reasons)], 3)}`,
     actions: [hasFailing ? findCause : elsewhere(action)],
     about: { host, vips, instances, services: services.map(({ key }) => key) },

@@ -7,9 +7,10 @@ import type { VipCourse } from '../../simulation/vrrp/course.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Concern } from '../model/problem.ts'
 import { assess, assessStart, combine } from './assess.ts'
-import { findGap, findSimulated, hasMoved } from './moves.ts'
+import { findGap, findSimulated, hasMoved, indexCourses, listKeys } from './moves.ts'
 import { judgeOtherWork, markCondition } from './planned-work.ts'
 import {
+  findMax,
   isAllowed,
   type Played,
   type Prediction,
@@ -22,7 +23,7 @@ import { preventsStart } from './reload/pending.ts'
 import type { Readiness } from './reload/readiness.ts'
 import { addNewServers } from './reload/step.ts'
 import { judgeSchedulers } from './services/schedulers.ts'
-import { aboutServices, fitToHost, formatSeconds, nameServices } from './words.ts'
+import { aboutServices, fitToHost, formatSeconds, nameServices, unpredictable } from './words.ts'
 
 /** keepalived needs about so many seconds to end and to start. */
 const pause = 2
@@ -67,7 +68,7 @@ export function predictRestart(
 /** The stop only hurts for as long as its VIPs are away. */
 function join(down: Played, up: Played): Played {
   const { host } = down.question
-  const later = new Map(up.vips.flatMap(each => listKeys(each).map(key => [key, each] as const)))
+  const later = indexCourses(up.vips)
   const findLater = (course: VipCourse) => later.get(listKeys(course)[0] ?? '')
   const secondsAway = (course: VipCourse): number => {
     const { after = [], doubt, settled } = findLater(course) ?? {}
@@ -77,7 +78,7 @@ function join(down: Played, up: Played): Played {
   const limit = (concern: Concern): Concern => {
     const { vips = [] } = concern.about
     const own = moved.filter(each => vips.length === 0 || each.vips.some(vip => vips.includes(vip)))
-    const seconds = own.reduce((most, each) => Math.max(most, secondsAway(each)), 0)
+    const seconds = findMax(own, secondsAway)
     if (concern.state !== 'CRITICAL' || concern.values?.isPresent || own.length === 0 || seconds > brief)
       return concern
     return { ...concern, state: 'WARNING', text: `${concern.text} for up to ${formatSeconds(seconds)}` }
@@ -106,16 +107,12 @@ function join(down: Played, up: Played): Played {
   return { ...whole, ...outcome, vips, services, broken: up.broken ? whole.broken : broken, after: up.after }
 }
 
-function listKeys({ vips, instance }: VipCourse): readonly string[] {
-  return vips.length > 0 ? vips : [instance]
-}
-
 /** An outage may be the reason for the restart. The model does not know each cause, so it cannot tell whether that lasts. */
 function doubtCure(concern: Concern, { question, vips }: Played): Concern {
   if (!concern.values?.isPresent || !vips.some(({ after }) => after.includes(question.host))) return concern
   const services = joinWords(concern.about.services?.map(key => nameServices([{ key }])) ?? [], 3)
   const text = `it is unknown whether that ends the trouble of ${services || 'clients'}`
-  return { ...concern, rule: 'cannot-predict', state: 'UNKNOWN', text }
+  return { ...concern, ...unpredictable, text }
 }
 
 /** Without a standby no virtual server moves, so nothing else notices that the edited file lacks one. */

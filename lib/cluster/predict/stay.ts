@@ -1,4 +1,5 @@
 /** Why a VIP stays on a director where its service fails, or would do so: the reason, its sentence and its advice. */
+
 import {
   explainObstacle,
   nameTrackers,
@@ -11,6 +12,7 @@ import { plural } from '../../core/text.ts'
 import type { Refusal } from '../../parsers/log/tracking.ts'
 import type { Deafness, Obstacle } from '../../simulation/vrrp/course.ts'
 import type { TrackerState } from '../wire/answer.ts'
+import { findCauseOn } from './words.ts'
 
 export type Trackers = readonly [TrackerState, ...TrackerState[]]
 
@@ -66,8 +68,7 @@ export function explainStay(reason: Unnoticed | Obstacle, subject: Subject): Tol
       return describeDeafness(reason)
     default: {
       const [because, advice] = explainObstacle(reason, subject)
-      const findCause = look(`Find the cause on ${reason.director}`, 'lvs-checks status')
-      return [spell(because), advice === undefined ? findCause : fix(spell(advice))]
+      return [spell(because), advice === undefined ? findCauseOn(reason.director) : fix(spell(advice))]
     }
   }
 }
@@ -133,13 +134,10 @@ export function explainRefusal(program: string, refusal: Refusal = 'cannot start
   }
 }
 
-const settings: Readonly<Record<Exclude<Deafness, 'packet filter' | 'unicast_peer' | 'unicast'>, string>> = {
-  virtual_router_id: 'virtual_router_id',
+/** The settings whose name in a sentence differs from the reason. */
+const settings: Readonly<Partial<Record<Deafness, string>>> = {
   version: 'version of VRRP',
-  advert_int: 'advert_int',
-  authentication: 'authentication',
   VIPs: 'list of VIPs',
-  'multicast group': 'multicast group',
 }
 
 function describeDeafness({ director, sender, reason, own, theirs }: Obstacle & { kind: 'deaf' }): Told {
@@ -158,7 +156,7 @@ function describeDeafness({ director, sender, reason, own, theirs }: Obstacle & 
       `only one of ${director} and ${sender} uses unicast`,
       fix('Use unicast on all directors, or on none'),
     ]
-  const setting = settings[reason]
+  const setting = settings[reason] ?? reason
   const values =
     own === undefined || theirs === undefined ? `another ${setting}` : `${setting} ${theirs}, not ${own}`
   return [

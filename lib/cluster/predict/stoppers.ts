@@ -10,6 +10,7 @@ import type { Cluster } from '../model/cluster.ts'
 import type { Concern } from '../model/problem.ts'
 import { findSimulated } from './moves.ts'
 import type { Played } from './prediction.ts'
+import { describeUnknownHolder, unpredictable } from './words.ts'
 
 /** These programs only test something. */
 const plainTest: RegExp = /^(?:(?:\/usr)?\/s?bin\/)?(?:curl|wget|nc|ping|test|true|false|pgrep|pidof)$/
@@ -78,9 +79,8 @@ function qualifyScript(played: Played, event: Event, cluster: Cluster): Played {
 function doubtStay(concern: Concern, script: string): Concern {
   return {
     ...concern,
-    rule: 'cannot-predict',
-    state: 'UNKNOWN',
-    text: `the next holder of ${joinWords(concern.about.vips ?? [], 3) || 'the role MASTER'} is unknown`,
+    ...unpredictable,
+    text: describeUnknownHolder(joinWords(concern.about.vips ?? [], 3) || 'the role MASTER'),
     because: `${script} tries to stop keepalived, but that may fail or leave the VIPs there`,
     actions: [elsewhere(fix('Use exit 1 instead, and track the script without weight'))],
     isByDesign: true,

@@ -2,15 +2,17 @@
 
 import { fitToDirectors } from '../../checks/fit-hints.ts'
 import { type Setting, setSysctls } from '../../checks/lasting.ts'
-import { type Action, addLastingSteps, elsewhere, look } from '../../core/action.ts'
+import { type Action, addLastingSteps, elsewhere, fix, look } from '../../core/action.ts'
 import { describeAge } from '../../core/days.ts'
 import type { About } from '../../core/finding.ts'
 import type { Gap } from '../../core/gap.ts'
 import type { Mark } from '../../core/mark.ts'
 import { shortenKey } from '../../core/service.ts'
-import { joinWords } from '../../core/text.ts'
+import { count, joinWords, plural } from '../../core/text.ts'
 import type { ServiceCourse } from '../../simulation/ipvs/course.ts'
 import type { Cluster } from '../model/cluster.ts'
+import { nameService } from '../model/names.ts'
+import type { Service } from '../model/parts.ts'
 import type { Concern } from '../model/problem.ts'
 
 /** `0.6 s`, `45 s`, `5 min` */
@@ -72,8 +74,8 @@ export function makeGap(subject: string, reason: string, action?: Action): Gap {
 }
 
 export function cannotPredict(because: string, actions: readonly Action[], more: Partial<Concern>): Concern {
-  const unknown = { rule: 'cannot-predict', state: 'UNKNOWN', text: 'the result is unknown' } as const
-  return { ...unknown, because, actions: actions.map(elsewhere), about: {}, ...more }
+  const text: string = 'the result is unknown'
+  return { ...unpredictable, text, because, actions: actions.map(elsewhere), about: {}, ...more }
 }
 
 export function lowerFirst(text: string): string {
@@ -84,4 +86,40 @@ export function addHost(action: Action, host: string): Action {
   if (action.isElsewhere) return action
   const text = `On ${host}, ${lowerFirst(action.text)}`
   return elsewhere({ ...action, isSelfEvident: undefined, text })
+}
+
+/** The rule and the state of a concern whose result is unknown. */
+export const unpredictable = { rule: 'cannot-predict', state: 'UNKNOWN' } as const
+
+/** The rule and the state of a concern whose clients are certain to fail. */
+export const serviceFails = { rule: 'service-would-fail', state: 'CRITICAL' } as const
+
+export function adviseUpgrade(hosts: string): Action {
+  return fix(`Install version 0.10.0 or later of nagios-plugins-lvs on ${hosts}`)
+}
+
+export function findCauseOn(director: string): Action {
+  return look(`Find the cause on ${director}`, 'lvs-checks status')
+}
+
+export function checkLogAccess(director: string): Action {
+  return look(`Find out on ${director} why the agent has no log`, 'lvs-checks permissions')
+}
+
+export function describeUnknownHolder(names: string): string {
+  return `the next holder of ${names} is unknown`
+}
+
+/** `1 open connection breaks` */
+export function describeBroken(connections: number): string {
+  return `${count(connections, 'open connection')} ${plural(connections, 'breaks', 'break')}`
+}
+
+/** Names services of the model. `nameServices` names those of the simulation. */
+export function joinServices(services: readonly Service[]): string {
+  return joinWords(services.map(nameService), 3)
+}
+
+export function listWrong(group: readonly ServiceCourse[]): string[] {
+  return [...new Set(group.flatMap(({ wrong = [] }) => wrong))]
 }

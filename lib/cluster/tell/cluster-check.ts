@@ -2,11 +2,11 @@ import { type Action, look, spellAction } from '../../core/action.ts'
 import { aboutAll, type Finding, group, state } from '../../core/finding.ts'
 import type { Metric } from '../../core/metric.ts'
 import { fitsFirstLine } from '../../core/show-command.ts'
-import { count, joinWords, plural } from '../../core/text.ts'
+import { count, withVerb } from '../../core/text.ts'
 import { type Cluster, waitForLasting } from '../model/cluster.ts'
 import type { Fault } from '../model/fault.ts'
 import { describeProblem } from '../model/names.ts'
-import { aboutOf, type Problem } from '../model/problem.ts'
+import { aboutOf, type Problem, problemsOf } from '../model/problem.ts'
 import { writeCommandLine } from '../site/options/command-line.ts'
 import { type ClusterOptions, isBrief, isService } from '../site/options/options.ts'
 import { noteAge } from '../site/options/sharing.ts'
@@ -139,14 +139,12 @@ function listTrafficMetrics(cluster: Cluster): Metric[] {
 /** The verdict for `--standby`. All other faults have services of their own. */
 function judgeStandbys({ cluster, causes }: Summary): Finding {
   const problems = causes
-    .flatMap(({ alike, consequences }) => [...alike, ...consequences])
+    .flatMap(problemsOf)
     .filter(({ values }) => values.role === 'standby')
     .map(each => ({ ...reportProblem(each, describeProblem(each, cluster)), actions: each.actions }))
   const tested = listTestedStandbys(cluster)
   const text =
-    tested.length === 0
-      ? 'no standby was tested'
-      : `${joinWords(tested)} ${plural(tested.length, 'answers', 'answer')} like the VIP`
+    tested.length === 0 ? 'no standby was tested' : `${withVerb(tested, 'answers', 'answer')} like the VIP`
   const notes = describeUntested(cluster).map(({ text }) => state('OK', text))
   return problems.length === 0 ? state('OK', text, { children: notes }) : group('the standbys', problems)
 }

@@ -1,7 +1,7 @@
 import type { ServiceCourse } from './course.ts'
 import type { Placed } from './holders.ts'
 import { failChecks, isOverloaded, serve } from './outcome.ts'
-import { addressesOf, countOpen, hasFlows, isDown, isServing, type Member } from './pool.ts'
+import { addressesOf, countOpen, hasFlows, hasHealthCheck, isDown, isServing, type Member } from './pool.ts'
 import { timeToNotice } from './timing.ts'
 
 /**
@@ -15,7 +15,7 @@ export function loseServer(
 ): ServiceCourse {
   const { director, pool } = placed
   const isLost = ({ address }: Member) => addresses.has(address)
-  const isChecked = (member: Member) => (member.real?.checkers.length ?? 0) > 0 && !isBlind(member)
+  const isChecked = (member: Member) => hasHealthCheck(member) && !isBlind(member)
   const lost = pool.members.filter(isLost)
   const serving = lost.filter(isServing)
   const { after: before, outcome: was } = serve(pool)

@@ -193,3 +193,12 @@ export function countOpen(members: readonly Member[]): number | undefined {
   }
   return sum
 }
+
+export function hasHealthCheck({ real }: Member): boolean {
+  return (real?.checkers.length ?? 0) > 0
+}
+
+/** True if a health check has `alpha`, so the real server must pass it before it gets clients. */
+export function hasAlpha({ real }: Member): boolean {
+  return real?.checkers.some(({ alpha }) => alpha) === true
+}

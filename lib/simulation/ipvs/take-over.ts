@@ -6,6 +6,8 @@ import {
   addressesOf,
   countOpen,
   type DirectorPool,
+  hasAlpha,
+  hasHealthCheck,
   isDown,
   isServing,
   type Member,
@@ -68,9 +70,9 @@ function beginChecks(
   const configured = poolsOf({ model: next.director.model }).get(next.pool.key) ?? next.pool
   if (next.pool.isMissing && started === undefined) return { pool: next.pool }
   const dead = new Set(old && addressesOf(old.members.filter(each => isDown(each, old))))
-  const isDead = ({ address, real }: Member) => dead.has(address) && (real?.checkers.length ?? 0) > 0
+  const isDead = (member: Member) => dead.has(member.address) && hasHealthCheck(member)
   const settled = failChecks(configured, isDead)
-  const isAdmitted = ({ real }: Member) => !real?.checkers.some(({ alpha }) => alpha)
+  const isAdmitted = (member: Member) => !hasAlpha(member)
   const isGuessed = started !== undefined || next.director.table === undefined
   const early = (isGuessed ? configured.members.filter(isAdmitted) : next.pool.members).filter(
     each => isServing(each) && !each.isSorry,

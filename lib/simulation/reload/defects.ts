@@ -82,7 +82,7 @@ export function listDefects(changes: Changes): DefectName[] {
   })
 }
 
-function keywordOf({ before, after }: Difference): string {
+export function keywordOf({ before, after }: Difference): string {
   return (after[0] ?? before[0])?.[0] ?? ''
 }
 

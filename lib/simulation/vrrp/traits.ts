@@ -24,15 +24,6 @@ export type Traits = Readonly<Record<keyof typeof since, boolean>> & { readonly 
 export const typicalVersions: readonly string[] = ['2.4.3', '2.3.2', '2.2.7', '2.2.4', '2.1.5']
 
 export function traitsOf(version: string): Traits {
-  const has = (trait: keyof typeof since): boolean => !isNewer(since[trait], version)
-  return {
-    version,
-    runsWhileDelayed: has('runsWhileDelayed'),
-    isDeafWhileDelayed: has('isDeafWhileDelayed'),
-    identifiesByGroup: has('identifiesByGroup'),
-    trustsNewScripts: has('trustsNewScripts'),
-    acceptsOtherVips: has('acceptsOtherVips'),
-    sharesFaultFlag: has('sharesFaultFlag'),
-    signsDifferently: has('signsDifferently'),
-  }
+  const traits = Object.entries(since).map(([trait, first]) => [trait, !isNewer(first, version)])
+  return { version, ...Object.fromEntries(traits) }
 }

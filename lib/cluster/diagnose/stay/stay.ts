@@ -1,7 +1,7 @@
 import type { Cluster } from '../../model/cluster.ts'
 import type { Fault } from '../../model/fault.ts'
 import type { Service } from '../../model/parts.ts'
-import { isOfWebsite, type Problem } from '../../model/problem.ts'
+import { isOfWebsite, type Problem, problemsOf } from '../../model/problem.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import type { Stay } from '../details.ts'
 import { findHolder, findOwner, findReason, type Holder } from './reason.ts'
@@ -12,7 +12,7 @@ const afterChange = 3_600
 export function findStay(fault: Fault, cluster: Cluster): Stay | undefined {
   if (hasTrait(fault.cause.rule, 'address not moved')) return findMover(fault.cause, cluster)
   if (isOfWebsite(fault.cause)) return undefined
-  const all = [...fault.alike, ...fault.consequences]
+  const all = problemsOf(fault)
   const outage = all.find(isLocalOutage)
   const stuck = all.find(({ rule, values }) => rule === 'no-takeover' && values.holder === 'this host')
   const [vip] = (outage ?? stuck)?.vips ?? []

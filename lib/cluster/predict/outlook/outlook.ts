@@ -13,7 +13,7 @@ import type { FailoverRule } from '../../rules/failover.ts'
 import { predictFailures } from '../failures.ts'
 import { findGap } from '../moves.ts'
 import { listUnseen, type Prediction } from '../prediction.ts'
-import { findCause } from '../words.ts'
+import { findCause, unpredictable } from '../words.ts'
 
 const mostConditions = 10
 
@@ -125,8 +125,7 @@ export interface Weakness extends Concern {
 
 /** No failure is left to play, but that is not safe. */
 const allDown: Weakness = {
-  rule: 'cannot-predict',
-  state: 'UNKNOWN',
+  ...unpredictable,
   conditions: [],
   failures: 0,
   text: 'no director answers, so the check cannot play a failure',

@@ -1,6 +1,6 @@
 /** What a prediction of a reload has not seen, or cannot see. */
 
-import { fix, look, orElse } from '../../../core/action.ts'
+import { fix, orElse } from '../../../core/action.ts'
 import type { Gap } from '../../../core/gap.ts'
 import { spell } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
@@ -9,7 +9,7 @@ import { isReplacedBySorry } from '../../../simulation/reload/services.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Concern } from '../../model/problem.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
-import { cannotPredict, makeGap, nameServices } from '../words.ts'
+import { adviseUpgrade, cannotPredict, checkLogAccess, makeGap, nameServices } from '../words.ts'
 import { hasKeyword, type Pending } from './pending.ts'
 
 const script =
@@ -21,10 +21,7 @@ export function* listDoubts({ host, plan, source: { description }, file }: Pendi
   if (plan.compared === 'only the model') {
     const text = 'other keywords may change too, and keepalived may refuse them'
     const compare = `lvs-checks what-if --files-only ${host}=OLD.conf … --reload ${host}=NEW.conf`
-    const actions = [
-      fix(`Install version 0.10.0 or later of nagios-plugins-lvs on ${host}`),
-      orElse(fix('Compare the files', compare)),
-    ]
+    const actions = [adviseUpgrade(host), orElse(fix('Compare the files', compare))]
     yield cannotPredict(`${host} has only described the main settings`, actions, { text, about })
   }
   if (description?.loaded === 'unknown') {
@@ -33,8 +30,7 @@ export function* listDoubts({ host, plan, source: { description }, file }: Pendi
         ? `${file === undefined ? 'its files' : 'the new file'} may or may not be loaded already`
         : 'it may start from another configuration'
     const because = `the files on ${host} are newer than its keepalived, and no log shows a reload`
-    const findLog = look(`Find out on ${host} why the agent has no log`, 'lvs-checks permissions')
-    yield cannotPredict(because, [findLog], { text, about })
+    yield cannotPredict(because, [checkLogAccess(host)], { text, about })
   }
 }
 

@@ -4,8 +4,7 @@ import { elsewhere, fix, orElse } from '../../../core/action.ts'
 import type { State } from '../../../core/state.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
 import type { ConfigRule } from '../../../parsers/keepalived/config-rule.ts'
-import { type DefectName, defects } from '../../../simulation/reload/defects.ts'
-import type { Edit } from '../../../simulation/reload/plan.ts'
+import { type DefectName, defects, keywordOf } from '../../../simulation/reload/defects.ts'
 import type { Concern } from '../../model/problem.ts'
 import { findConfigRule } from '../../rules/rule-index.ts'
 import type { Mistake } from '../../wire/description/description.ts'
@@ -33,7 +32,7 @@ export function judgeRejection(
   const refusal = { rule: 'reload-would-be-refused', state: 'WARNING', text, about: { host } } as const
   if (plan.result === 'fatal') return fatal.map(each => reportFatal(each, host, held))
   if (plan.result === 'refused') {
-    const settings = plan.edits.flatMap(each => (each.effect === 'refused' ? (keywordOf(each) ?? []) : []))
+    const settings = plan.edits.flatMap(each => (each.effect === 'refused' ? keywordOf(each) : []))
     const because = `a reload cannot change ${joinWords(settings)}`
     const actions = [
       fix('Undo this change'),
@@ -55,10 +54,6 @@ export function judgeRejection(
   }
   const because = `the test of reload_check_config fails: ${cause.text}`
   return [{ ...refusal, ...explain(cause, host), text: `${text}. Its next start may fail too`, because }]
-}
-
-function keywordOf({ before, after }: Edit): string | undefined {
-  return (after[0] ?? before[0])?.[0]
 }
 
 export function judgeMistakes({ host, loaded, mistakes }: Pending): Concern[] {

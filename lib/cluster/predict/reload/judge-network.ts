@@ -10,7 +10,7 @@ import { contains, spanOf } from '../../../parsers/firewall/span.ts'
 import type { VipCourse } from '../../../simulation/vrrp/course.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Concern } from '../../model/problem.ts'
-import { aboutServices, makeGap, nameServices, setOnDirectors } from '../words.ts'
+import { aboutServices, makeGap, nameServices, serviceFails, setOnDirectors } from '../words.ts'
 import type { Setting } from './judge-services.ts'
 import type { NewServer } from './new-servers.ts'
 import type { Readiness } from './readiness.ts'
@@ -33,8 +33,7 @@ export function judgeNewAddresses(
   const names: string = joinWords(about.vips ?? [], 3)
   return [
     {
-      rule: 'service-would-fail',
-      state: 'CRITICAL',
+      ...serviceFails,
       text: `clients of ${nameServices(services)} get no answer`,
       because: `neither an interface nor a vrrp_instance of ${host} has ${names}`,
       actions: [elsewhere(fix(`Write ${names} in virtual_ipaddress_excluded of a vrrp_instance`))],

@@ -10,6 +10,7 @@ import { countEntries, failChecks, serve } from '../../../simulation/ipvs/outcom
 import {
   addressesOf,
   countOpen,
+  hasAlpha,
   hasFlows,
   isForNames,
   isServing,
@@ -188,7 +189,7 @@ const usualGap = 5
 function* judgeAdmission(service: ServicePlan, { isActive }: Setting): SharedConcerns {
   const { before, after, servers } = service
   const members = servers.filter(isServing)
-  const isWaiting = ({ isNew, real }: ServerPlan) => isNew && real.checkers.some(({ alpha }) => alpha)
+  const isWaiting = (server: ServerPlan) => server.isNew && hasAlpha(server)
   if (before === undefined || members.length === 0 || !members.every(isWaiting)) return
   if (!isActive(service) || serve(before).outcome !== 'served') return
   const { most = Number.POSITIVE_INFINITY } = timeToAdmit(members, 'warmup') ?? {}
@@ -246,7 +247,7 @@ function* judgeHealth(service: ServicePlan, { isActive, health, host }: Setting)
     const failure = health.failures.get(real)
     if (failure === undefined || (!member.isAlive && returns === undefined)) continue
     const { text, isFromDirector } = failure
-    const isTrusted = (isNew && !real.checkers.some(({ alpha }) => alpha)) || returns === 'surely'
+    const isTrusted = (isNew && !hasAlpha(member)) || returns === 'surely'
     const isHurting = isTrusted && isServing(member) && isActive(service) && service.before !== undefined
     const describe = ({ services, servers, members }: Group) => ({
       text: isHurting

@@ -15,6 +15,7 @@ import type { Director } from '../../../simulation/situation.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { toSiteKey } from '../../site/file/service-key.ts'
 import type { Site } from '../../site/file/site.ts'
+import { listVipAddresses } from '../moves.ts'
 import { hasKeyword, listHeld, type Pending } from './pending.ts'
 
 /** A real server or a sorry server, as the file has it. */
@@ -169,7 +170,7 @@ export function listUsedServers(cluster: Cluster): UsedServer[] {
   const markVips = new Map(cluster.services.map(({ key, vip }) => [key, vip]))
   return cluster.situation.directors.flatMap(director => {
     const held = new Set(listHeld(cluster, director.name))
-    const moved = new Set(director.model.instances.flatMap(({ vips }) => vips.map(({ address }) => address)))
+    const moved = new Set(listVipAddresses(director.model.instances))
     const isActive = (vip = ''): boolean =>
       moved.has(vip) ? held.has(vip) : held.size > 0 || moved.size === 0
     return listServing(director)

@@ -1,5 +1,5 @@
 /** In which order several directors should load their files. */
-import { type Action, daemon, elsewhere, fix, look, type Verb } from '../../../core/action.ts'
+import { type Action, daemon, elsewhere, fix, look } from '../../../core/action.ts'
 import { severity } from '../../../core/state.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Event } from '../../../simulation/situation.ts'
@@ -107,8 +107,12 @@ function finishSteps(
   ]
 }
 
-function command(verb: Verb, { host, file, waiting }: Reload, cluster: Cluster): Action {
+function command(
+  verb: 'stop' | 'start' | 'reload',
+  { host, file, waiting }: Reload,
+  cluster: Cluster,
+): Action {
   const install = verb === 'stop' || file === undefined || waiting !== undefined ? '' : `install ${file} and `
-  const step = verb === 'stop' || verb === 'restart' ? daemon.planned(verb) : daemon[verb]
+  const step = verb === 'stop' ? daemon.planned(verb) : daemon[verb]
   return fitToHost(cluster, host, fix(`On ${host}, ${install}${verb} keepalived`, step))
 }

@@ -7,7 +7,6 @@ import type { ReloadPlan } from '../../../simulation/reload/plan.ts'
 import { applyServices } from '../../../simulation/reload/services.ts'
 import type { VipCourse } from '../../../simulation/vrrp/course.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import { nameService } from '../../model/names.ts'
 import type { Concern } from '../../model/problem.ts'
 import { assess, assessStart, changeDirector } from '../assess.ts'
 import { listGeneralGaps } from '../gaps.ts'
@@ -15,6 +14,7 @@ import { findLeaders, findSimulated, playAll } from '../moves.ts'
 import { countBroken, makePrediction, type Played, type Question, sortConcerns } from '../prediction.ts'
 import { listPrograms } from '../services/places.ts'
 import { listUntriedSchedulers } from '../services/schedulers.ts'
+import { joinServices, unpredictable } from '../words.ts'
 import { listChanges } from './changes.ts'
 import { judgeScripts, listDoubts, listGaps } from './gaps.ts'
 import type { Reload } from './health.ts'
@@ -149,9 +149,8 @@ function judgeRepair(concern: Concern, { plan, isActive }: Setting, { services }
   if (plan.edits.length === 0 || !failing.every(isActive)) return concern
   return {
     ...concern,
-    rule: 'cannot-predict',
-    state: 'UNKNOWN',
-    text: `it is unknown whether the new file ends the outage of ${joinWords(failing.map(nameService), 3) || 'clients'}`,
+    ...unpredictable,
+    text: `it is unknown whether the new file ends the outage of ${joinServices(failing) || 'clients'}`,
   }
 }
 
@@ -182,7 +181,7 @@ function judgeIntended(
     ({ vip = '', before }) => vips.includes(vip) && before !== undefined && hasClients(before),
   )
   // Only IPVS remembers clients, so nothing shows that those of a program have gone.
-  const programs: string = joinWords(listPrograms(cluster, new Set(vips)).map(nameService), 3)
+  const programs: string = joinServices(listPrograms(cluster, new Set(vips)))
   const use: string = isUsed ? 'clients still use it' : programs && `a program still serves ${programs}`
   return {
     rule: 'vip-would-be-removed',

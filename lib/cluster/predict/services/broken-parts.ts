@@ -6,7 +6,7 @@ import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Concern, Problem } from '../../model/problem.ts'
 import { blame, findBrokenCheck, findBrokenServer, isCertain } from '../broken.ts'
-import { aboutServices, nameServices } from '../words.ts'
+import { aboutServices, listWrong, nameServices, serviceFails, unpredictable } from '../words.ts'
 import { findPool, nameServers } from './places.ts'
 
 /** Finds the problem that keeps a dead real server in the table, although it has a health check. */
@@ -22,12 +22,12 @@ export function findBlindness(
 
 export function reportBlindness(group: NonEmpty<ServiceCourse>, problem: Problem, cluster: Cluster): Concern {
   const [{ director }] = group
-  const wrong: string[] = [...new Set(group.flatMap(each => each.wrong ?? []))]
+  const wrong: string[] = listWrong(group)
   const harm: string = `sending clients of ${nameServices(group)} to ${joinWords(nameServers(cluster, wrong), 3)}, where they get no answer`
   const common = { ...blame(problem, cluster), about: aboutServices(group, director, wrong) }
   return isCertain(problem)
     ? { ...common, rule: 'failure-would-go-unnoticed', state: 'CRITICAL', text: `${director} keeps ${harm}` }
-    : { ...common, rule: 'cannot-predict', state: 'UNKNOWN', text: `${director} may keep ${harm}` }
+    : { ...common, ...unpredictable, text: `${director} may keep ${harm}` }
 }
 
 /** Reports a broken server that gets its first clients, or that must stand in without a healthy one beside it. */
@@ -47,20 +47,10 @@ export function judgeRemaining(courses: readonly ServiceCourse[], cluster: Clust
     const start: string = `${director} sends clients of ${nameServices(group)} to ${problem.host}`
     const common = { ...blame(problem, cluster), about: aboutServices(group, director, [server]) }
     if (problem.state !== 'CRITICAL')
-      return {
-        ...common,
-        rule: 'cannot-predict',
-        state: 'UNKNOWN',
-        text: `${start}, which may not answer them`,
-      }
+      return { ...common, ...unpredictable, text: `${start}, which may not answer them` }
     // A director may reach a server that the monitoring host does not.
     return problem.shows === 'reach'
-      ? { ...common, rule: 'cannot-predict', state: 'UNKNOWN', text: `${start}, which may be down` }
-      : {
-          ...common,
-          rule: 'service-would-fail',
-          state: 'CRITICAL',
-          text: `${start}, which cannot serve them`,
-        }
+      ? { ...common, ...unpredictable, text: `${start}, which may be down` }
+      : { ...common, ...serviceFails, text: `${start}, which cannot serve them` }
   })
 }

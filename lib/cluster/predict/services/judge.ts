@@ -6,10 +6,10 @@ import type { Cluster } from '../../model/cluster.ts'
 import type { Concern } from '../../model/problem.ts'
 import { findTableScript } from '../../model/table-scripts.ts'
 import { findSimulated } from '../moves.ts'
-import { aboutServices, checkDrift, formatPlace, formatSeconds, nameServices } from '../words.ts'
+import { aboutServices, checkDrift, formatPlace, formatSeconds, listWrong, nameServices } from '../words.ts'
 import { findTreePool } from './lose.ts'
 import { judgeLosses } from './losses.ts'
-import { aboutCourses, type Group, judgeGroups, judgeOutcomes, listWrong } from './outcomes.ts'
+import { aboutCourses, findLongestNotice, type Group, judgeGroups, judgeOutcomes } from './outcomes.ts'
 import { findPool, nameServers } from './places.ts'
 
 /** What gets worse for the clients of virtual servers that move to another director. */
@@ -57,7 +57,7 @@ function judgeUnchecked(group: Group, cluster: Cluster): Concern {
   const block = findPool(cluster, director, key)?.block
   const [because, action = ''] = remedies[block?.haSuspend ? 'ha_suspend' : cause] ?? []
   const dead = listWrong(group)
-  const seconds = group.reduce((most, { noticed }) => Math.max(most, noticed?.most ?? Infinity), 0)
+  const seconds = findLongestNotice(group)
   const time = Number.isFinite(seconds) ? `for up to ${formatSeconds(seconds)}` : 'at first'
   const services = nameServices(group)
   return {

@@ -2,16 +2,15 @@
 
 import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
 import type { About } from '../../../core/finding.ts'
-import { count, joinWords, plural } from '../../../core/text.ts'
+import { count, plural } from '../../../core/text.ts'
 import type { Loss, ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import { nameService } from '../../model/names.ts'
 import type { Service } from '../../model/parts.ts'
 import type { Concern } from '../../model/problem.ts'
 import { blame, findBrokenSync } from '../broken.ts'
 import { findSimulated, type Move } from '../moves.ts'
 import { addUp, countBroken, type Prediction } from '../prediction.ts'
-import { aboutServices, cannotPredict, setOnDirectors } from '../words.ts'
+import { aboutServices, cannotPredict, describeBroken, joinServices, setOnDirectors } from '../words.ts'
 import { judgeGroups } from './outcomes.ts'
 import { listPrograms } from './places.ts'
 
@@ -46,7 +45,7 @@ export function judgeLosses(
     return {
       rule: loss === 'sync fails' ? 'sync-would-not-help' : 'connections-would-break',
       state: 'WARNING',
-      text: `${broken === 0 ? 'open connections' : count(broken, 'open connection')} ${plural(broken, 'breaks', 'break')}`,
+      text: broken === 0 ? 'open connections break' : describeBroken(broken),
       because,
       actions: actions.map(elsewhere),
       ...(problem && blame(problem, cluster)),
@@ -160,10 +159,6 @@ export function judgeCutConnections(moves: readonly Move[], cluster: Cluster, is
   }
 }
 
-function nameAll(services: readonly Service[]): string {
-  return joinWords(services.map(nameService), 3)
-}
-
 /** Connections to a program on a director, such as HAProxy, end when their VIP leaves. Nothing copies them. */
 function judgePrograms(leaving: Leaving, cluster: Cluster, isPlanned: boolean): Cut {
   const cut = leaving.flatMap(([host, vips]) => {
@@ -176,19 +171,12 @@ function judgePrograms(leaving: Leaving, cluster: Cluster, isPlanned: boolean): 
   })
   const uncounted = cut.filter(({ connections }) => connections === undefined)
   if (uncounted.length > 0)
-    return { concerns: [], notes: [`all open connections to ${nameAll(uncounted)} break`] }
+    return { concerns: [], notes: [`all open connections to ${joinServices(uncounted)} break`] }
   const used = cut.filter(({ connections }) => connections !== 0)
   const broken = addUp(used, ({ connections }) => connections)
   if (!isPlanned || broken === 0) return { broken, concerns: [], notes: [] }
-  const concern = {
-    rule: 'connections-would-break',
-    state: 'WARNING',
-    text: `${count(broken, 'open connection')} ${plural(broken, 'breaks', 'break')}`,
-    because: `a program on ${used[0]?.host} serves ${nameAll(used)}, and no other director can continue its connections`,
-    actions: [elsewhere(fix('Choose a quiet time'))],
-    about: { services: used.map(({ key }) => key) },
-    values: { broken },
-  } as const
+  const because: string = `a program on ${used[0]?.host} serves ${joinServices(used)}, and no other director can continue its connections`
+  const concern: Concern = { ...reportCut(used, describeBroken(broken), because), values: { broken } }
   return { broken, concerns: [concern], notes: [] }
 }
 
@@ -204,15 +192,19 @@ function judgeOtherTables(leaving: Leaving, { services, situation }: Cluster, is
     return others.flatMap(each => (mayLeave(each) && !isIdle(each.key) ? { ...each, host } : []))
   })
   if (used[0] === undefined) return { broken: 0, concerns: [], notes: [] }
-  const text: string = `open connections to ${nameAll(used)} may break`
+  const text: string = `open connections to ${joinServices(used)} may break`
   if (!isPlanned) return { concerns: [], notes: [text] }
-  const concern: Concern = {
+  const because: string = `keepalived does not fill the table of ${used[0].host}, so the checks do not know whether a sync daemon copies them`
+  return { concerns: [reportCut(used, text, because)], notes: [] }
+}
+
+function reportCut(services: readonly Service[], text: string, because: string): Concern {
+  return {
     rule: 'connections-would-break',
     state: 'WARNING',
     text,
-    because: `keepalived does not fill the table of ${used[0].host}, so the checks do not know whether a sync daemon copies them`,
+    because,
     actions: [elsewhere(fix('Choose a quiet time'))],
-    about: { services: used.map(({ key }) => key) },
+    about: { services: services.map(({ key }) => key) },
   }
-  return { concerns: [concern], notes: [] }
 }

@@ -11,7 +11,8 @@ import type { Cluster } from '../../model/cluster.ts'
 import type { Concern, Problem } from '../../model/problem.ts'
 import type { ReasonId } from '../../rules/concerns.ts'
 import { toSiteKey } from '../../site/file/service-key.ts'
-import { aboutServices, checkDrift, expireTemplates, formatPlace, nameServices } from '../words.ts'
+import { findMax } from '../prediction.ts'
+import { aboutServices, checkDrift, expireTemplates, formatPlace, listWrong, nameServices } from '../words.ts'
 import { findBlindness, judgeRemaining, reportBlindness } from './broken-parts.ts'
 import { findTreePool } from './lose.ts'
 import { findPool, nameServers } from './places.ts'
@@ -148,10 +149,6 @@ const untestable = new Map<ServiceCourse['cause'], { readonly reason: ReasonId; 
     { reason: 'pools unseen', because: 'the director with the clients has not shown its pools' },
   ],
 ])
-
-export function listWrong(group: Group): string[] {
-  return [...new Set(group.flatMap(({ wrong = [] }) => wrong))]
-}
 
 function isOnlyServer(course: ServiceCourse, cluster: Cluster, server: string | undefined): boolean {
   const { director, key, pool } = course
@@ -302,4 +299,9 @@ function explainLast(
 
 export function describeQuorum(quorum: ServiceCourse['quorum']): string {
   return `the remaining weights add up to ${quorum?.weight}, but the quorum needs ${quorum?.needed}`
+}
+
+/** Infinity if a time is unknown. */
+export function findLongestNotice(courses: readonly ServiceCourse[]): number {
+  return findMax(courses, ({ noticed }) => noticed?.most ?? Infinity)
 }

@@ -8,7 +8,7 @@ import { poolsOf, type SimulatedPool } from '../../../simulation/ipvs/pool.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Concern } from '../../model/problem.ts'
 import { findSimulated } from '../moves.ts'
-import { aboutServices, makeGap, nameServices } from '../words.ts'
+import { aboutServices, makeGap, nameServices, unpredictable } from '../words.ts'
 
 /** By their schedulers: the virtual servers of a file whose scheduler no row of the table uses. */
 function findUnproven(
@@ -36,8 +36,7 @@ function loadModule(host: string, scheduler: string) {
 /** Before keepalived starts again. */
 export function judgeSchedulers(cluster: Cluster, host: string): Concern[] {
   return [...findUnproven(cluster, host, cluster.findDirector(host)?.next)].map(([scheduler, pools]) => ({
-    rule: 'cannot-predict',
-    state: 'UNKNOWN',
+    ...unpredictable,
     text: `${host} may lack ${nameServices(pools)} afterwards`,
     because: `its file names the scheduler ${scheduler}, but its IPVS table does not use it, so the module may not load`,
     actions: [

@@ -15,7 +15,7 @@ import { judgeSuccessors, listUnseenSuccessors } from '../replicas.ts'
 import { aboutServices, checkDrift, formatSeconds, makeGap, nameServices, setOnDirectors } from '../words.ts'
 import { findTreePool, listActivePlaces, loseSubject } from './lose.ts'
 import { reportUncounted } from './losses.ts'
-import { judgeGroups, judgeOutcomes } from './outcomes.ts'
+import { findLongestNotice, judgeGroups, judgeOutcomes } from './outcomes.ts'
 import {
   advisePersistence,
   judgeClients,
@@ -127,7 +127,7 @@ function describeLoss(courses: readonly ServiceCourse[], subject: Subject, clust
   const { simulated = [], named = [] } = Object.groupBy(courses, ({ pool }) =>
     pool === undefined ? 'simulated' : 'named',
   )
-  const changed = named.filter(({ before, after }) => before.some(each => !after.includes(each)))
+  const changed = named.filter(losesServer)
   if (changed[0] === undefined) return describeRemoval(simulated, subject) + describeMeantime(simulated)
   const { name = 'the proxy', noun = 'server' } = findTreePool(cluster, changed[0])?.balancer ?? {}
   const left: string[] = [...new Set(changed.flatMap(({ after }) => after))]
@@ -140,14 +140,9 @@ function describeLoss(courses: readonly ServiceCourse[], subject: Subject, clust
   return simulated.length === 0 ? text : `${describeRemoval(simulated, subject)}; ${text}`
 }
 
-/** Infinity if a time is unknown. */
-function findLongestNotice(courses: readonly ServiceCourse[]): number {
-  return courses.reduce((most, { noticed }) => Math.max(most, noticed?.most ?? Infinity), 0)
-}
-
 /** What clients notice while the balancer still uses the dead server. */
 function describeMeantime(courses: readonly ServiceCourse[]): string {
-  const changed = courses.filter(({ before, after }) => before.some(each => !after.includes(each)))
+  const changed = courses.filter(losesServer)
   if (!changed.some(({ outcome }) => outcome === 'served')) return ''
   if (changed.some(({ isTriedAgain }) => isTriedAgain))
     return '. But it keeps trying the dead one, so some requests wait or fail'
@@ -239,4 +234,8 @@ function judgeFlows(courses: readonly ServiceCourse[], server: string): Concern[
       values: { cause: `flows ${flows}` },
     }
   })
+}
+
+function losesServer({ before, after }: ServiceCourse): boolean {
+  return before.some(each => !after.includes(each))
 }

@@ -1,14 +1,15 @@
 /** A director is ready if it would serve what the MASTER serves now. This compares their trees. */
+
 import { hasServer, isUsable, listServing, type Pool, type Tree } from '../../../balancers/tree.ts'
 import { elsewhere, fix } from '../../../core/action.ts'
-import { storeGap } from '../../../core/gap.ts'
-import { joinWords, plural } from '../../../core/text.ts'
+import { joinWords, plural, withVerb } from '../../../core/text.ts'
 import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { nameService } from '../../model/names.ts'
 import type { Service } from '../../model/parts.ts'
 import type { Concern } from '../../model/problem.ts'
 import { listMissingWebsites, listProxyTrees } from '../../model/trees.ts'
+import { findProxyGap } from '../gaps.ts'
 import { hasMoved, type Move } from '../moves.ts'
 import { aboutServices, cannotPredict } from '../words.ts'
 import { judgeFewer, listLacking } from './judge.ts'
@@ -92,11 +93,9 @@ export function judgeUnknownPools(cluster: Cluster, host: string): Concern[] {
         .flatMap(key => cluster.index.findServices(key))
         .filter(each => !cluster.isVouched(each))
       if (open.length === 0) return []
-      const gap = cluster.gaps.find(
-        each => each.host === name && each.check === 'check_lvs_realserver' && each.subject !== storeGap,
-      )
+      const gap = findProxyGap(name, cluster)
       return cannotPredict(`${program.name} on ${name} has not shown all its pools`, gap?.actions ?? [], {
-        text: `it is unknown whether ${joinWords(open.map(nameService), 3)} ${plural(open.length, 'needs', 'need')} a server on ${host}`,
+        text: `it is unknown whether ${withVerb(open.map(nameService), 'needs', 'need', 3)} a server on ${host}`,
         about: aboutServices(open, name),
         values: { reason: 'pools unseen', director: name },
         isByDesign: true,

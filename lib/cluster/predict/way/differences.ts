@@ -13,7 +13,7 @@ import { describeDifference } from '../../model/settings/words.ts'
 import { writeCommandLine } from '../../site/options/command-line.ts'
 import type { SectionDifference } from '../../wire/settings/pack.ts'
 import type { Move } from '../moves.ts'
-import { addHost } from '../words.ts'
+import { addHost, serviceFails } from '../words.ts'
 import { groupArrivals } from './handicaps.ts'
 import { compareNetworks } from './standby.ts'
 
@@ -63,8 +63,7 @@ export function judgeGateway(moves: readonly Move[], cluster: Cluster): Concern[
     const lack = isScripted || isReported ? undefined : findLack(handover, cluster)
     if (lack === undefined) return []
     return {
-      rule: 'service-would-fail',
-      state: 'CRITICAL',
+      ...serviceFails,
       text: `${host} takes over, but cannot work as the gateway ${joinWords(vips, 3)}`,
       because: describeDifference(lack.difference, holder, host, cluster.ended),
       actions: [addHost(lack.action, host)],

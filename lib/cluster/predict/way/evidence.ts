@@ -3,12 +3,11 @@
 import { hasServer, type Pool } from '../../../balancers/tree.ts'
 import { findScript } from '../../../checks/standby-script.ts'
 import { type Action, daemon, elsewhere, fix, runCommand } from '../../../core/action.ts'
-import { storeGap } from '../../../core/gap.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Outcome, ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import { gatewaysOf } from '../../../simulation/ipvs/gateways.ts'
 import { serve } from '../../../simulation/ipvs/outcome.ts'
-import { isServing, type Member, poolsOf } from '../../../simulation/ipvs/pool.ts'
+import { hasHealthCheck, isServing, type Member, poolsOf } from '../../../simulation/ipvs/pool.ts'
 import { translateKey } from '../../../simulation/ipvs/twins.ts'
 import type { Situation } from '../../../simulation/situation.ts'
 import type { Cluster } from '../../model/cluster.ts'
@@ -18,11 +17,12 @@ import { findTableScript } from '../../model/table-scripts.ts'
 import type { ReasonId } from '../../rules/concerns.ts'
 import { findBrokenCheck } from '../broken.ts'
 import { describeSilence } from '../doubts.ts'
+import { findProxyGap } from '../gaps.ts'
 import { findSimulated } from '../moves.ts'
-import { checkDrift, fitToHost } from '../words.ts'
+import { adviseUpgrade, checkDrift, describeUnknownHolder, fitToHost } from '../words.ts'
 import { type Hop, type HopReason, type Visit, yes } from './hop.ts'
 
-function doubt(host: string, id: ReasonId, because: string, more: Partial<HopReason> = {}): Hop {
+export function doubt(host: string, id: ReasonId, because: string, more: Partial<HopReason> = {}): Hop {
   const describe = (names: string): string => `it is unknown whether ${host} serves ${names}`
   return { is: 'unknown', reason: { id, host, because, actions: [], describe, ...more } }
 }
@@ -33,19 +33,19 @@ function cannotTest(host: string, id: ReasonId, because: string, ...actions: rea
 
 /** Each running keepalived takes part in the election, so the file that it has loaded must be known. */
 export function checkFiles(cluster: Cluster, after: Situation): Hop {
-  const describe = (names: string): string => `the next holder of ${names} is unknown`
+  const ofVip = { describe: describeUnknownHolder, isOfVip: true } as const
   for (const { name, model, silence, copy, description, keepalived } of cluster.directors) {
     if (!keepalived.or(true)) continue
     if (silence !== undefined && keepalived.or(false)) {
       const source: string = copy === undefined ? 'Its last description' : `The copy ${copy}`
-      const update = fix(`Install version 0.10.0 or later of nagios-plugins-lvs on ${name}`)
+      const update = adviseUpgrade(name)
       const because: string = `${describeSilence(name, silence)}. ${source} may be outdated`
-      return doubt(name, 'outdated', because, { describe, isOfVip: true, actions: silence.hint ?? [update] })
+      return doubt(name, 'outdated', because, { ...ofVip, actions: silence.hint ?? [update] })
     }
     if (description?.loaded === 'unknown' && findSimulated(after, name)?.model === model) {
       const reload = fitToHost(cluster, name, fix(`Reload keepalived on ${name}`, daemon.reload))
       const because: string = `no log shows that keepalived on ${name} has loaded its present files`
-      return doubt(name, 'load unseen', because, { describe, isOfVip: true, actions: [reload] })
+      return doubt(name, 'load unseen', because, { ...ofVip, actions: [reload] })
     }
   }
   return yes
@@ -78,7 +78,7 @@ function readSources({ name, filterGrant }: Director, cluster: Cluster): Record<
     ({ host, subject }) => host === name && /filter|traffic control/.test(subject),
   )
   const ofFilter = (because: string, actions: HopReason['actions']): Hop =>
-    doubt(name, 'filter unseen', because, { actions, isUntestable: true })
+    cannotTest(name, 'filter unseen', because, ...actions)
   const grant = filterGrant ? [runCommand(filterGrant, `Run on ${name} as root`)] : []
   const filter: Hop | undefined =
     filterGrant === undefined
@@ -185,7 +185,7 @@ export function checkServer(visit: Visit, course: ServiceCourse | undefined): Ho
   }
   if (service.answers.or(false)) return yes
   const isSeen = (member: Member): boolean =>
-    ((member.real?.checkers.length ?? 0) > 0 && !findBrokenCheck(cluster, name, service.key, member)) ||
+    (hasHealthCheck(member) && !findBrokenCheck(cluster, name, service.key, member)) ||
     [...cluster.realServers, ...cluster.directors].some(
       ({ addresses, listens }) => addresses.includes(member.address) && listens.or(false),
     )
@@ -211,9 +211,7 @@ function checkPools({ cluster, director: { name, programs }, from }: Visit, serv
   const because: string = unread
     ? `${unread.name} on ${name} has not shown all its pools`
     : `no check on ${name} shows a working server of ${joinWords(open, 3)}`
-  const gap = cluster.gaps.find(
-    each => each.host === name && each.check === 'check_lvs_realserver' && each.subject !== storeGap,
-  )
+  const gap = findProxyGap(name, cluster)
   return doubt(name, 'pools unseen', because, {
     actions: gap?.actions.slice(0, 1) ?? [],
     isUntestable: true,

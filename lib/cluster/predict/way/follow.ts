@@ -11,6 +11,7 @@ import { findSimulated, hasMoved, type Move } from '../moves.ts'
 import { listHurting } from '../present.ts'
 import { judgeServices } from '../services/judge.ts'
 import { judgeTakeover } from '../services/takeover.ts'
+import { describeUnknownHolder } from '../words.ts'
 import { checkDrop, judgeStaleDrops } from './drops.ts'
 import { checkFiles, checkFilter, checkServer, checkService, checkSources } from './evidence.ts'
 import { judgeFixedGateways, judgeHandicaps, judgeNotifyScripts } from './handicaps.ts'
@@ -199,8 +200,10 @@ function checkUnmanaged({ situation }: Cluster, { events, vips }: Aftermath): Ho
     'lvs-checks docs site-file',
   )
   const because: string = 'the VRRP instances only move other addresses'
-  const describe = (names: string): string => `the next holder of ${names} is unknown`
-  return { is: 'unknown', reason: { ...unmanaged, because, actions: [declare], describe } }
+  return {
+    is: 'unknown',
+    reason: { ...unmanaged, because, actions: [declare], describe: describeUnknownHolder },
+  }
 }
 
 /** The user's word never outranks a no. */

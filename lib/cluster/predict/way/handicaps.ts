@@ -13,7 +13,7 @@ import { type Concern, lacksPool, type Problem } from '../../model/problem.ts'
 import { findRule, hasTrait } from '../../rules/rule-index.ts'
 import { blame, findBrokenScript } from '../broken.ts'
 import { findSimulated, hasMoved, listNames, type Move } from '../moves.ts'
-import { addHost, makeGap } from '../words.ts'
+import { addHost, joinServices, makeGap, serviceFails, unpredictable } from '../words.ts'
 import type { Proven } from './precedents.ts'
 
 /** The packets of clients need these parts of a director. */
@@ -137,9 +137,8 @@ export function judgeFixedGateways(moves: readonly Move[], cluster: Cluster): Co
       )
       if (services.length === 0) return []
       return {
-        rule: 'service-would-fail',
-        state: 'CRITICAL',
-        text: `${host} takes over, but clients of ${joinWords(services.map(nameService), 3)} get no answer from ${problem.host}`,
+        ...serviceFails,
+        text: `${host} takes over, but clients of ${joinServices(services)} get no answer from ${problem.host}`,
         about: { host, vips: [...arrived], services: services.map(({ key }) => key) },
         ...blame(problem, cluster),
       }
@@ -167,8 +166,7 @@ export function judgeNotifyScripts(moves: readonly Move[], after: Situation, clu
       3,
     )
     return {
-      rule: 'cannot-predict',
-      state: 'UNKNOWN',
+      ...unpredictable,
       text: `it is unknown whether ${host} serves ${names} without its ${keyword} script`,
       about: { host, vips: same.flatMap(({ move }) => move.vips) },
       ...blame(problem, cluster),

@@ -5,6 +5,7 @@ import type { Cluster } from '../../model/cluster.ts'
 import { nameService } from '../../model/names.ts'
 import type { Concern } from '../../model/problem.ts'
 import { toSiteKey } from '../../site/file/service-key.ts'
+import { serviceFails, unpredictable } from '../words.ts'
 import { type Aftermath, findEnd, followClients } from './follow.ts'
 import type { HopReason } from './hop.ts'
 
@@ -33,9 +34,7 @@ export function judgeWays(cluster: Cluster, aftermath: Aftermath): Concern[] {
     const keys: string[] = listNames(({ key }) => toSiteKey(key))
     const steps: readonly Action[] = isUntestable ? addVouching(reason, keys, vips) : reason.actions
     return {
-      ...(is === 'no'
-        ? { rule: 'service-would-fail', state: 'CRITICAL' }
-        : { rule: 'cannot-predict', state: 'UNKNOWN' }),
+      ...(is === 'no' ? serviceFails : unpredictable),
       ...(reason.rule !== undefined && { rule: reason.rule }),
       ...{ text: reason.describe(joinWords(listNames(nameService), 3)), because, location, isByDesign },
       actions: steps.map(elsewhere),

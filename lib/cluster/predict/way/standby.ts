@@ -14,7 +14,8 @@ import { describeDifference } from '../../model/settings/words.ts'
 import { writeCommandLine } from '../../site/options/command-line.ts'
 import type { SectionDifference } from '../../wire/settings/pack.ts'
 import { findSimulated } from '../moves.ts'
-import { type Hop, type HopReason, type Visit, yes } from './hop.ts'
+import { doubt } from './evidence.ts'
+import { type Hop, type Visit, yes } from './hop.ts'
 import { type Effect, findEffect, type Path } from './path.ts'
 
 const ofNetwork: readonly SettingKind[] = ['link', 'address', 'route', 'sysctl', 'filter']
@@ -95,14 +96,8 @@ export function checkMethod({ cluster, service, director, after, from, isProven 
     ?.members.filter(isServing)
     .find(({ address, real }) => real && real.method !== (proven.get(address) ?? real.method))
   if (other === undefined) return yes
-  const reason: HopReason = {
-    id: 'method differs',
-    host,
-    because: `${host} forwards to ${other.address} with ${other.real?.method}, but ${holder.name} with ${proven.get(other.address)}. No health check tests that`,
-    actions: [fix('Use the same lb_kind on all directors')],
-    describe: names => `it is unknown whether ${host} serves ${names}`,
-  }
-  return { is: 'unknown', reason }
+  const because: string = `${host} forwards to ${other.address} with ${other.real?.method}, but ${holder.name} with ${proven.get(other.address)}. No health check tests that`
+  return doubt(host, 'method differs', because, { actions: [fix('Use the same lb_kind on all directors')] })
 }
 
 function describePath({ cluster: { settings }, director }: Visit, service: Service, vip: string): Path {

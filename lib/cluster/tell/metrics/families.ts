@@ -18,12 +18,7 @@ export const families = {
   lvs_cluster_last_run_timestamp_seconds: 'When the checks ended.',
   lvs_cluster_run_duration_seconds: 'Time that all checks together took.',
   lvs_cluster_omitted_real_servers: 'Real servers of a large cluster that have no series of their own.',
-  lvs_cluster_requests_per_second: 'Requests of real clients to the whole cluster, in about the last minute.',
-  lvs_cluster_failed_requests_ratio: 'Share of these requests that have failed. Absent without a request.',
-  lvs_cluster_request_time_seconds:
-    'Usual time of these requests: the median from a log, or the mean from counters.',
-  lvs_cluster_connections_per_second:
-    'New connections to the whole cluster, if no source shows their requests.',
+  ...makeRateFamilies('cluster', 'the whole cluster'),
 
   lvs_vrrp_role: 'Role of a director in an instance: 0 keepalived is stopped, 1 BACKUP, 2 MASTER, 3 FAULT.',
   lvs_vrrp_priority: 'Configured priority of an instance.',
@@ -42,29 +37,16 @@ export const families = {
   lvs_website_up:
     '1 if each pool of a website has a server for its clients on this director. Absent if that is unknown.',
   lvs_website_pool_info: 'A pool to which a website leads.',
-  lvs_website_requests_per_second: 'Requests of real clients to a website, in about the last minute.',
-  lvs_website_failed_requests_ratio: 'Share of these requests that have failed. Absent without a request.',
-  lvs_website_request_time_seconds:
-    'Usual time of these requests: the median from a log, or the mean from counters.',
-  lvs_website_connections_per_second: 'New connections to a website, if no source shows their requests.',
+  ...makeRateFamilies('website', 'a website'),
   lvs_pool_up: '1 if a pool has a server for its clients. Absent if that is unknown.',
   lvs_pool_servers: 'Number of servers in a pool, with its backups.',
   lvs_pool_servers_up: 'Number of servers in a pool that get new clients, and are alive.',
   lvs_pool_leaders: 'Number of leaders in a pool for writers. It should be 1.',
-  lvs_pool_requests_per_second: 'Requests of real clients to a pool, in about the last minute.',
-  lvs_pool_failed_requests_ratio: 'Share of these requests that have failed. Absent without a request.',
-  lvs_pool_request_time_seconds:
-    'Usual time of these requests: the median from a log, or the mean from counters.',
-  lvs_pool_connections_per_second: 'New connections to a pool, if no source shows their requests.',
+  ...makeRateFamilies('pool', 'a pool'),
   lvs_pool_server_in_use: '1 if the balancer sends new clients to a server. Absent if that is unknown.',
   lvs_pool_server_alive:
     '1 if a server answers as it should, also as a follower or a backup. Absent if that is unknown.',
-  lvs_pool_server_requests_per_second: 'Requests of real clients to a server, in about the last minute.',
-  lvs_pool_server_failed_requests_ratio:
-    'Share of these requests that have failed. Absent without a request.',
-  lvs_pool_server_request_time_seconds:
-    'Usual time of these requests: the median from a log, or the mean from counters.',
-  lvs_pool_server_connections_per_second: 'New connections to a server, if no source shows their requests.',
+  ...makeRateFamilies('pool_server', 'a server'),
 
   lvs_virtual_server_active: '1 if this director has the VIP, so that it gets the clients.',
   lvs_virtual_server_real_servers: 'Number of real servers, without the sorry server.',
@@ -112,4 +94,22 @@ export function listRateSamples(
     [`lvs_${subject}_failed_requests_ratio`]: failedShare,
     [`lvs_${subject}_request_time_seconds`]: ms && Number((ms / 1000).toFixed(6)),
   })
+}
+
+type RateName<Subject extends string> =
+  `lvs_${Subject}_${'requests_per_second' | 'failed_requests_ratio' | 'request_time_seconds' | 'connections_per_second'}`
+
+/** The names and help texts of the samples of `listRateSamples`. */
+function makeRateFamilies<Subject extends string>(
+  subject: Subject,
+  target: string,
+): Record<RateName<Subject>, string> {
+  return {
+    [`lvs_${subject}_requests_per_second`]: `Requests of real clients to ${target}, in about the last minute.`,
+    [`lvs_${subject}_failed_requests_ratio`]:
+      'Share of these requests that have failed. Absent without a request.',
+    [`lvs_${subject}_request_time_seconds`]:
+      'Usual time of these requests: the median from a log, or the mean from counters.',
+    [`lvs_${subject}_connections_per_second`]: `New connections to ${target}, if no source shows their requests.`,
+  } as Record<RateName<Subject>, string>
 }

@@ -1,4 +1,5 @@
 /** The websites, pools and servers of each director as series. A virtual server is one website and one pool, both without a name. */
+
 import {
   hasServer,
   isUsable,
@@ -11,6 +12,7 @@ import {
 import type { Labels } from '../../../core/prometheus.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Branch } from '../../model/parts.ts'
+import { addUp } from '../../predict/prediction.ts'
 import { indexRates, type RatesOfParts } from '../rates.ts'
 import { type ClusterSample, listKnown, listRateSamples } from './families.ts'
 
@@ -24,7 +26,7 @@ export function listTreeSamples(cluster: Cluster): ClusterSample[] {
   const rates: RatesOfParts = indexRates(cluster)
   const all = services.flatMap(({ key, branches }) => branches.map(branch => ({ ...branch, service: key })))
   const pools: Pool[] = all.flatMap(each => each.pools)
-  const hasServers: boolean = pools.reduce((sum, { servers }) => sum + servers.length, 0) <= mostParts
+  const hasServers: boolean = addUp(pools, ({ servers }) => servers.length) <= mostParts
   return all.flatMap(branch => {
     if (pools.length > mostParts && !branch.isActive) return []
     const labels: Labels = { host: branch.director, service: branch.service }

@@ -4,7 +4,7 @@ import { isContinuation } from '../../../core/fold.ts'
 import type { NonEmpty } from '../../../core/group-alike.ts'
 import { spell } from '../../../core/phrase.ts'
 import type { State } from '../../../core/state.ts'
-import { count } from '../../../core/text.ts'
+import { count, upperFirst } from '../../../core/text.ts'
 import type { Harm } from '../../model/fault.ts'
 import { nameCluster, writeCommandLine } from '../../site/options/command-line.ts'
 import { type ClusterOptions, isBrief } from '../../site/options/options.ts'
@@ -163,8 +163,7 @@ function reportAlarms(
   const stepLines: Line[] = writeStepLines(steps, writer.status)
   const step: string | undefined = stepLines[0]?.text
   // The usual mail of Nagios has only the first line.
-  const whole: string | undefined =
-    step && `${makeRobust(line)}. ${step.charAt(0).toUpperCase()}${step.slice(1)}`
+  const whole: string | undefined = step && `${makeRobust(line)}. ${upperFirst(step)}`
   const needsNextLine: boolean = Boolean(isContinuation(rest[0]) || words.details.inquiry?.isLead)
   const hasStep: boolean = whole !== undefined && whole.length <= usualRoom && !needsNextLine
   const head: Finding = report(

@@ -4,7 +4,7 @@ import { joinWords } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Fault, Harm, Target } from '../../model/fault.ts'
 import { isDoubt } from '../../model/group/harms.ts'
-import { hostsOf, isOfWebsite, type Problem } from '../../model/problem.ts'
+import { hostsOf, isOfWebsite, type Problem, problemsOf } from '../../model/problem.ts'
 import { listAsked } from '../../model/services.ts'
 import { findClaim } from '../../model/weigh/claim.ts'
 import { findEnd, followClients, type Way } from '../../predict/way/follow.ts'
@@ -116,8 +116,8 @@ function levelsOfHarm({ target, state, part, problem, isSeen }: Harm): Levels {
   return toLevels([key, ...(isTotal ? [key + forAll] : []), ...ofParts], state)
 }
 
-function listDoubtKeys({ alike, consequences }: Fault): string[] {
-  return [...alike, ...consequences]
+function listDoubtKeys(fault: Fault): string[] {
+  return problemsOf(fault)
     .filter(isDoubt)
     .flatMap(({ services }) => (services?.size ? [...services].map(({ key }) => key) : wholeCluster))
 }

@@ -10,6 +10,7 @@ import type { Cluster } from '../../model/cluster.ts'
 import type { Fault } from '../../model/fault.ts'
 import { isDoubt } from '../../model/group/harms.ts'
 import type { Problem } from '../../model/problem.ts'
+import { problemsOf } from '../../model/problem.ts'
 import { isInGrace, listLostServers, listPausedReplicas } from '../../model/sightings/troubles.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import { writeCommandLine } from '../../site/options/command-line.ts'
@@ -133,13 +134,14 @@ function emptiesPool({ rule, shows }: Problem): boolean {
 }
 
 /** A second outage of a service hides its empty pool from the clients. That does not make the pool a new fault. */
-function isBehindOutage({ cause, alike, consequences }: Fault, all: readonly Fault[]): boolean {
+function isBehindOutage(fault: Fault, all: readonly Fault[]): boolean {
+  const { cause } = fault
   if (!emptiesPool(cause) && listLostServers(cause).length === 0) return false
   const harms = all.flatMap(each => each.harms)
   const dead = new Set(
     harms.flatMap(({ problem, part, target }) => (problem.clients === 'all fail' && !part ? target : [])),
   )
-  return [...alike, ...consequences].some(
+  return problemsOf(fault).some(
     each => emptiesPool(each) && each.services?.size && each.services.isSubsetOf(dead),
   )
 }
@@ -154,7 +156,7 @@ function mayWait(fault: Fault, cluster: Cluster, notified: Levels): boolean {
     )
   }
   return (
-    ![...fault.alike, ...fault.consequences].some(emptiesPool) &&
+    !problemsOf(fault).some(emptiesPool) &&
     listFaults(fault).every(each => isNewLoss(each) || isNewPause(each, cluster, notified))
   )
 }

@@ -13,6 +13,7 @@ import { listAsked } from '../../model/services.ts'
 import { listMissingWebsites } from '../../model/trees.ts'
 import { type Claim, findClaim } from '../../model/weigh/claim.ts'
 import type { Forecast } from '../../predict/outlook/forecasts.ts'
+import { addUp } from '../../predict/prediction.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import type { Summary } from '../summary.ts'
 import { isMeasured } from '../words/clients.ts'
@@ -115,15 +116,16 @@ function judgeReserve(
   const standbys = listStandbys(cluster)
   const standing = `${withVerb(standbys, 'stands', 'stand', 3)} by`
   const isPair = directors.length > 1
+  const noStandby: Verdict = say('No reserve', 'No other director is ready to take over')
   if (state !== 'OK') {
     if (summary.causes.length === 0) return say('Failover is not safe', 'Nothing is broken yet')
-    if (standbys.length === 0 && isPair) return say('No reserve', 'No other director is ready to take over')
+    if (standbys.length === 0 && isPair) return noStandby
     const text = isPair ? `${standing}, but the cluster has ${faults}` : `The cluster has ${faults}`
     return say('Reserve needs attention', text)
   }
   if (!isPair) return say('No standby', `${directors[0]?.name} is the only known director`)
   if (planned.length > 0) return say('In maintenance', answer.allClear)
-  if (standbys.length === 0) return say('No reserve', 'No other director is ready to take over')
+  if (standbys.length === 0) return noStandby
   if (clients.state !== 'OK')
     return say(
       'Standby is running',
@@ -133,7 +135,7 @@ function judgeReserve(
     return say('Reserve is not tested', answer.allClear)
   if ((outlook === undefined || outlook.isChanging) && hasConfiguration(cluster))
     return say('Reserve is not tested', `${answer.allClear}, but a director is changing`)
-  const harmful = forecasts.reduce((sum, each) => sum + (each.state === 'CRITICAL' ? each.failures : 0), 0)
+  const harmful = addUp(forecasts, each => (each.state === 'CRITICAL' ? each.failures : 0))
   const rest =
     harmful === 0
       ? answer.allClear

@@ -2,6 +2,7 @@
 
 import { type Folded, fold, longestFirstLine, separateBrackets, splitSentences } from '../../../core/fold.ts'
 import type { NonEmpty } from '../../../core/group-alike.ts'
+import { upperFirst } from '../../../core/text.ts'
 
 /** The characters that remain after the longest beginning of a line. */
 export const usualRoom: number = longestFirstLine - 'LVS CLUSTER CRITICAL - '.length
@@ -42,6 +43,6 @@ export function writeFirstLine(
 export function beginSentence(words: string): string {
   return words.replace(
     /^(?:on|our|if|the|this|no|an?|unknown|cannot|planned|nothing|only|interface|certificate|persistence|requests|answers|packets|back ends?|(?:real|virtual) servers?)(?=[ :])/,
-    word => word.charAt(0).toUpperCase() + word.slice(1),
+    upperFirst,
   )
 }

@@ -9,7 +9,7 @@ import type { Cluster } from '../../model/cluster.ts'
 import type { Fault } from '../../model/fault.ts'
 import { isUnexplained } from '../../model/group/group-faults.ts'
 import { describeProblem, type Length, nameService, namesHost } from '../../model/names.ts'
-import { hostsOf, type Problem } from '../../model/problem.ts'
+import { hostsOf, type Problem, problemsOf } from '../../model/problem.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 
 /** The short form of a frequent cause. It fits any number of hosts. */
@@ -164,9 +164,9 @@ function describeAlike({ cause, alike }: Fault, cluster: Cluster, length: Length
 
 /** What the connections have shown if they are the only witness, and whether the cause is unknown. */
 export function describeEvidence(fault: Fault, cluster: Cluster): string[] {
-  const { cause, alike, consequences, hasOthersOnItsWay } = fault
+  const { cause, consequences, hasOthersOnItsWay } = fault
   const { values, servers, services: [service] = [] } = cause
-  const numbers: string[] = [...alike, ...consequences].flatMap(each => each.values.numbers ?? [])
+  const numbers: string[] = problemsOf(fault).flatMap(each => each.values.numbers ?? [])
   if (numbers.length > 0) return numbers.slice(0, 1)
   const doubt: string[] = hasOthersOnItsWay ? ['Its cause is unknown, but other faults lie on its way'] : []
   if (!isSymptom(fault)) {
@@ -181,7 +181,8 @@ export function describeEvidence(fault: Fault, cluster: Cluster): string[] {
 }
 
 /** A full file system alone proves nothing. But it is the first suspect if a program on its host fails. */
-export function describeFullDisks({ cause, alike, consequences }: Fault, cluster: Cluster): string[] {
+export function describeFullDisks(fault: Fault, cluster: Cluster): string[] {
+  const { cause } = fault
   const isOfProgram: boolean =
     cause.place === 'service' ||
     cause.shows === 'member' ||
@@ -189,7 +190,7 @@ export function describeFullDisks({ cause, alike, consequences }: Fault, cluster
     cause.rule === 'server-outlier' ||
     hasTrait(cause.rule, 'of program')
   if (!isOfProgram || cause.state === 'UNKNOWN') return []
-  const all: Problem[] = [...alike, ...consequences]
+  const all: Problem[] = problemsOf(fault)
   const named: string[] = all.flatMap(({ servers = [] }) => [...servers])
   const behind: string[] = all.flatMap(({ services = [] }) =>
     [...services].flatMap(each => [...cluster.index.serversOf(each), ...cluster.findVip(each.vip).holders]),
@@ -212,8 +213,8 @@ function isSymptom({ cause, hurting }: Fault): boolean {
 }
 
 /** If a fault leaves a VIP without a MASTER: a sentence about since when, and after what on each director. */
-export function describeVacancy({ alike, consequences }: Fault, cluster: Cluster): string[] {
-  const vip = [...alike, ...consequences]
+export function describeVacancy(fault: Fault, cluster: Cluster): string[] {
+  const vip = problemsOf(fault)
     .flatMap(({ rule, vips = [] }) => (rule === 'vip-unanswered' ? [...vips] : []))
     .find(each => !cluster.findVip(each).hasMaster.or(true))
   if (vip === undefined) return []

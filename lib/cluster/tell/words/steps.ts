@@ -6,7 +6,7 @@ import type { About } from '../../../core/finding.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
-import { joinWords } from '../../../core/text.ts'
+import { joinWords, upperFirst } from '../../../core/text.ts'
 import type { CutOff } from '../../diagnose/details.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Fault } from '../../model/fault.ts'
@@ -167,7 +167,7 @@ export function makeStep(label: string, action: Action, namesHost: boolean): Nex
   const { kind, command, isSelfEvident, isAlternative, isRollout } = action
   const words = isAlternative ? lowerFirst(action.text) : action.text
   const lead = command === undefined ? words : isSelfEvident ? '' : `${words}: `
-  const start = `${label.charAt(0).toUpperCase()}${label.slice(1)}`
+  const start = upperFirst(label)
   const labelled = { kind, text: isSelfEvident ? start : `${start}: ${words}`, command }
   const isLabelled = namesHost || (isSelfEvident && !isAlternative)
   return {
@@ -202,7 +202,7 @@ export function listStepLines(
   const [edit, load] = [lines[0], lines[at]]
   if (edit === undefined || load === undefined || at === 0 || edit.command !== undefined) return lines
   const stop: string = edit.text.at(-1) === '?' ? '' : '.'
-  const text: string = `${edit.text}${stop} ${load.text.charAt(0).toUpperCase()}${load.text.slice(1)}`
+  const text: string = `${edit.text}${stop} ${upperFirst(load.text)}`
   return lines.toSpliced(at, 1).with(0, { ...load, kind: 'step', text })
 }
 

@@ -17,6 +17,7 @@ import type { Parts, Service } from '../../model/parts.ts'
 import { listAsked } from '../../model/services.ts'
 import { joinSeen, listActiveTrees, listPoolTraffic, listSeen, type Seen } from '../../model/traffic.ts'
 import { onlyRedirects } from '../../model/weigh/claim.ts'
+import { addUp } from '../../predict/prediction.ts'
 import { listTargets } from './clients.ts'
 
 /**
@@ -36,7 +37,7 @@ export function describeBasis(cluster: Cluster, isLimitKnown: boolean = false): 
   const unseen: Service[] = listAsked(cluster).filter(
     each => !covered.has(each.key) && !(hasClients && onlyRedirects(each)),
   )
-  const lone: number = ofAnswers.reduce((all, { traffic }) => all + (traffic.lone ?? 0), 0)
+  const lone: number = addUp(ofAnswers, ({ traffic }) => traffic.lone)
   const servers: string[] = [
     ...new Set(
       listActiveTrees(cluster).flatMap(({ pools }) =>
@@ -90,7 +91,7 @@ function describeSilence({ seconds, names }: Silence): string {
 function describeRejected(all: readonly Seen[], { requests }: Stretch): string[] {
   const weigh = ({ traffic }: Seen): number => (traffic.rejected?.share ?? 0) * sumPresent(traffic).requests
   const [most] = [...Map.groupBy(all, ({ traffic }) => traffic.rejected?.code)]
-    .map(([code, own]) => ({ code, share: own.reduce((part, each) => part + weigh(each), 0) / requests }))
+    .map(([code, own]) => ({ code, share: addUp(own, weigh) / requests }))
     .sort((one, other) => other.share - one.share)
   const isWide: boolean = all.some(({ traffic }) => traffic.rejected?.isWide)
   return most && (most.share >= usualLimit || (isWide && most.share > 0))

@@ -13,6 +13,7 @@ import type { SkippedWebsite, Visit } from '../../wire/websites.ts'
 import { type Line, makeLines } from './budget.ts'
 
 const giveUrl: string = 'To check one, list its name under websites in the site file'
+const addUrl: string = 'Add a url under websites in the site file'
 
 const reasons: Readonly<Record<SkippedWebsite['reason'], string>> = {
   wildcard: `a wildcard is not a name. ${giveUrl}`,
@@ -21,7 +22,7 @@ const reasons: Readonly<Record<SkippedWebsite['reason'], string>> = {
   'PROXY protocol': 'some clients must send the PROXY protocol',
   'HTTP/2': 'the port speaks only HTTP/2',
   'no answer': 'the proxy closes the connection on purpose',
-  'no page': 'no rule shows a page for all clients. Add a url under websites in the site file',
+  'no page': `no rule shows a page for all clients. ${addUrl}`,
   'no service': 'the service is unknown. Add service under websites in the site file',
   excluded: 'excluded by the site file',
   limit: `the cluster exceeds the limit of ${formatCount(limits.visits)} requests to websites`,
@@ -98,14 +99,14 @@ export function describeWebsites(cluster: Cluster): Line[] {
       .slice(0, mostRemarks)
       .map(own =>
         own[0].standby === undefined
-          ? `not checked: ${list(own)}: the request has never worked (${describeFailure(own[0])}). Add a url under websites in the site file`
+          ? `not checked: ${list(own)}: the request has never worked (${describeFailure(own[0])}). ${addUrl}`
           : `not checked: the certificate of ${list(own)} on ${own[0].standby}: ${describeFailure(own[0])}`,
       ),
     ...groupAlike(resting, describeFailure)
       .slice(0, mostRemarks)
       .map(
         own =>
-          `not checked: ${list(own)}: after ${describeFailure(own[0])}, the check only asks once an hour. Add a url under websites in the site file`,
+          `not checked: ${list(own)}: after ${describeFailure(own[0])}, the check only asks once an hour. ${addUrl}`,
       ),
   ]
   return [

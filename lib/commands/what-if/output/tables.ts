@@ -4,7 +4,7 @@ import { stripVTControlCharacters } from 'node:util'
 import type { Cluster } from '../../../cluster/model/cluster.ts'
 import { nameService } from '../../../cluster/model/names.ts'
 import { findGap, hasMoved, listNames, nameHolders } from '../../../cluster/predict/moves.ts'
-import { listPrecedents, type Prediction, stateOf } from '../../../cluster/predict/prediction.ts'
+import { findMax, listPrecedents, type Prediction, stateOf } from '../../../cluster/predict/prediction.ts'
 import { formatSeconds } from '../../../cluster/predict/words.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
 import { paint } from '../../../core/render.ts'
@@ -42,7 +42,7 @@ function summarize(prediction: Prediction): string[] {
   )
   const left = services.map(({ after }) => after.length)
   const pools = holders.length > 0 || left.length === 0 ? [] : [describePools(services, left)]
-  const gap = Math.max(0, ...vips.map(each => findGap(each)?.most ?? 0))
+  const gap = findMax(vips, each => findGap(each)?.most)
   // A replica with old data does answer.
   const worst = concerns.find(({ values }) => values?.reason !== 'replica-outdated')
   const isLasting = worst?.state === 'CRITICAL' && worst.rule !== 'failover-slow'
@@ -56,7 +56,7 @@ function summarize(prediction: Prediction): string[] {
 /** @param gap the seconds in which no client of a VIP gets an answer */
 function describeSilence(gap: number, services: readonly ServiceCourse[]): string {
   if (services.some(awaitsLeader)) return 'until then'
-  const noticed = services.reduce((longest, each) => Math.max(longest, each.noticed?.most ?? 0), 0)
+  const noticed = findMax(services, each => each.noticed?.most)
   const parts = [
     gap > 0 && formatSeconds(gap),
     noticed > gap && `${formatSeconds(noticed)} for some`,
@@ -141,7 +141,7 @@ export function alignColumns(heading: readonly string[], rows: readonly (readonl
   const measure = (cell = '') => stripVTControlCharacters(cell).length
   const used = [...heading.keys()].filter(at => rows.some(row => row[at]))
   const all = [heading, ...rows]
-  const widths = used.map(at => all.reduce((most, row) => Math.max(most, measure(row[at])), 0))
+  const widths = used.map(at => findMax(all, row => measure(row[at])))
   return all.map(row =>
     used
       .map((at, column) => (row[at] ?? '') + ' '.repeat((widths[column] ?? 0) - measure(row[at])))

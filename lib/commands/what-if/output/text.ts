@@ -8,7 +8,7 @@ import {
   type Step,
   stateOf,
 } from '../../../cluster/predict/prediction.ts'
-import { lowerFirst } from '../../../cluster/predict/words.ts'
+import { describeBroken, lowerFirst } from '../../../cluster/predict/words.ts'
 import type { Refusal } from '../../../cluster/site/options/refusal.ts'
 import type { Predicted } from '../../../cluster/what-if.ts'
 import { type Action, spellAction, spellHint } from '../../../core/action.ts'
@@ -17,7 +17,7 @@ import { groupAlike } from '../../../core/group-alike.ts'
 import { paint } from '../../../core/render.ts'
 import { cleanCommand, cleanStep } from '../../../core/show-command.ts'
 import { type State, severity } from '../../../core/state.ts'
-import { clean, count, plural } from '../../../core/text.ts'
+import { clean, count } from '../../../core/text.ts'
 import { alignColumns, cutList, renderFailures, renderServices, renderVips } from './tables.ts'
 import { describeLimit, findVerdict, type Style, verdicts } from './verdict.ts'
 
@@ -70,8 +70,7 @@ function renderOne(prediction: Prediction, cluster: Cluster, style: Style): (rea
   const { condition, outcome, broken, notes, concerns } = prediction
   const state = stateOf(prediction)
   const isBlind = concerns.some(({ rule, about }) => rule === 'cannot-predict' && about.vips === undefined)
-  const connections =
-    broken === undefined ? [] : [`${count(broken, 'open connection')} ${plural(broken, 'breaks', 'break')}`]
+  const connections = broken === undefined ? [] : [describeBroken(broken)]
   return [
     state === 'OK'
       ? [label(state, `if ${condition}, ${outcome}`, style), ...renderPrecedents([prediction])]

@@ -3,9 +3,10 @@ import { count, joinWords, plural, withVerb } from '../../../../core/text.ts'
 import { findScheduler } from '../../../../parsers/ipvs/schedulers.ts'
 import type { ServiceCourse } from '../../../../simulation/ipvs/course.ts'
 import { serve } from '../../../../simulation/ipvs/outcome.ts'
-import { isDown, isServing, type Member } from '../../../../simulation/ipvs/pool.ts'
+import { hasHealthCheck, isDown, isServing, type Member } from '../../../../simulation/ipvs/pool.ts'
 import type { Cluster } from '../../../model/cluster.ts'
 import type { Concern } from '../../../model/problem.ts'
+import { findMax } from '../../prediction.ts'
 import { aboutServices, expireTemplates, formatSeconds, nameServices, setOnDirectors } from '../../words.ts'
 import { reportUncounted } from '../losses.ts'
 import { adviseOnHash, harms } from '../outcomes.ts'
@@ -51,7 +52,7 @@ export function* judgeLeading({ host, leading }: Progress): Generator<Concern> {
 
 /** keepalived has a health check for the server in each of these virtual servers. */
 function isChecked(uses: readonly Use[]): boolean {
-  return uses.every(({ share }) => share?.own.some(({ real }) => (real?.checkers.length ?? 0) > 0))
+  return uses.every(({ share }) => share?.own.some(hasHealthCheck))
 }
 
 /** It still gets new clients, or would get them after a failover. */
@@ -70,7 +71,7 @@ export function* judgeWeights(progress: Progress, courses: readonly ServiceCours
   )
   if (active.length > 0) {
     const { services, directors, about } = describeUses(active, progress)
-    const seconds = courses.reduce((most, { noticed }) => Math.max(most, noticed?.most ?? 0), 0)
+    const seconds = findMax(courses, ({ noticed }) => noticed?.most)
     const time = seconds > 0 ? ` for up to ${formatSeconds(seconds)}` : ''
     const sends: string = isChecked(active)
       ? `${withVerb(directors, 'sends', 'send')} them to ${host.name} until a health check has failed`

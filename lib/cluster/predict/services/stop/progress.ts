@@ -3,10 +3,10 @@ import { ipvs } from '../../../../balancers/ipvs/balancer.ts'
 import { listChosen, listServing } from '../../../../balancers/tree.ts'
 import type { ServiceCourse } from '../../../../simulation/ipvs/course.ts'
 import type { Placed } from '../../../../simulation/ipvs/holders.ts'
-import { countOpen, isServing, type Member } from '../../../../simulation/ipvs/pool.ts'
+import { countOpen, hasHealthCheck, isServing, type Member } from '../../../../simulation/ipvs/pool.ts'
 import type { Cluster } from '../../../model/cluster.ts'
 import { findBrokenCheck } from '../../broken.ts'
-import { addUp, addUpKnown } from '../../prediction.ts'
+import { addUp, addUpKnown, findMax } from '../../prediction.ts'
 import { listPlaces } from '../places.ts'
 import { findWebsites, listMemberships, type Membership, type Subject } from '../subjects.ts'
 
@@ -163,7 +163,7 @@ function findRemembered(
     each => each?.remembered.filter(([address]) => addresses.includes(address)) ?? [],
   )
   if (!samples.every(each => each?.isWhole)) return { sticky }
-  const seconds = found.reduce((most, [, , left]) => Math.max(most, left), 0)
+  const seconds = findMax(found, ([, , left]) => left)
   return {
     sticky: found.length > 0 ? sticky : [],
     remembered: { clients: addUp(found, ([, clients]) => clients), seconds },
@@ -182,7 +182,7 @@ function readAgent(
   const direct = active.filter(share => share.own.some(each => isDirect(each, share)))
   const vips = [...new Set(direct.flatMap(({ pool }) => pool.vip ?? marks.get(pool.key) ?? []))]
   const isChecked = (member: Member, { director, pool }: Share) =>
-    (member.real?.checkers.length ?? 0) > 0 && !findBrokenCheck(cluster, director.name, pool.key, member)
+    hasHealthCheck(member) && !findBrokenCheck(cluster, director.name, pool.key, member)
   const passes =
     !isFilesOnly && active.some(share => share.own.some(each => isChecked(each, share) && isServing(each)))
   const listens = host.listens?.or(undefined) ?? (passes || undefined)
