@@ -2,6 +2,7 @@
 
 import { locateDefect } from '../../balancers/defect.ts'
 import { isUsable } from '../../balancers/tree.ts'
+import { unique } from '../../core/lists.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Fault } from '../model/fault.ts'
 import { isUnanswered } from '../model/normalize/out-of-reach.ts'
@@ -17,7 +18,7 @@ const mostSilent = 20
 
 /** undefined unless the cause is the silence of hosts, and each of them shows a sign of life elsewhere. */
 export function findCutOff({ cause, alike }: Fault, cluster: Cluster): CutOff | undefined {
-  const hosts: string[] = [...new Set(alike.flatMap(listSilent))]
+  const hosts: string[] = unique(alike.flatMap(listSilent))
   const signs = hosts.length > mostSilent ? [] : hosts.map(name => findSignOfLife(name, cluster))
   const [sign] = signs
   if (sign === undefined || signs.includes(undefined)) return undefined

@@ -1,3 +1,4 @@
+import { namesOf } from '../../core/lists.ts'
 import { isProven } from '../../probe/host/health/verdict.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Fault } from '../model/fault.ts'
@@ -107,7 +108,7 @@ function findWrong(cause: Problem, cluster: Cluster): Disagreement | undefined {
     return {
       kind: 'wrong',
       service,
-      servers: same.map(({ name }) => name),
+      servers: namesOf(same),
       gaps: first.gaps,
       status: values.httpStatus,
     }

@@ -1,3 +1,4 @@
+import { orderBy, uniqueBy } from '../../core/lists.ts'
 import { severity } from '../../core/state.ts'
 import { withVerb } from '../../core/text.ts'
 import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
@@ -33,7 +34,7 @@ import {
   stateOf,
 } from './prediction.ts'
 import { judgePresent } from './present.ts'
-import { judgeStandbyData, listUnseenStandbys } from './replicas.ts'
+import { judgeStandbyData } from './replicas.ts'
 import { judgeCutConnections } from './services/losses.ts'
 import { describeDifferences, judgeGateway } from './way/differences.ts'
 import type { Aftermath } from './way/follow.ts'
@@ -47,10 +48,11 @@ export function assess(cluster: Cluster, question: Question, events: readonly Ev
   const { after, vips: moves } = playAll(cluster, events)
   const variants = listVariants(moves).map(vips => {
     const services = moveServices(cluster.situation, { after, vips }, findLeaders(cluster))
+    const ofReplicas = judgeStandbyData(vips, cluster)
     const concerns = [
       ...judgeWays(cluster, { events, after, vips, services, isPlanned }),
       ...judgeLeaders(vips, after, cluster),
-      ...judgeStandbyData(vips, cluster),
+      ...ofReplicas.concerns,
       ...judgeGateway(vips, cluster),
       ...judgePresent(vips, cluster),
     ]
@@ -59,15 +61,14 @@ export function assess(cluster: Cluster, question: Question, events: readonly Ev
       proven,
       services,
       concerns,
-      unseen: [...listScripts(vips, cluster, proven), ...listUnseenStandbys(vips, cluster)],
+      unseen: [...listScripts(vips, cluster, proven), ...ofReplicas.unseen],
     }
   })
   const general = listGeneralDoubts(cluster)
   const cut = judgeCutConnections(moves, cluster, isPlanned)
   const cables = judgeCables(cluster, question, events, moves)
   const own = [...variants.flatMap(({ concerns }) => concerns), ...cut.concerns, ...cables.concerns]
-  const { services = [] } =
-    variants.toSorted((one, other) => severity(stateOf(one)) - severity(stateOf(other)))[0] ?? {}
+  const { services = [] } = variants.toSorted(orderBy(each => severity(stateOf(each))))[0] ?? {}
   // Without VRRP, a router chooses the next director, which may not know the open connections.
   const isLeaving: boolean = events.some(({ kind }) => kind === 'dies' || kind === 'stops')
   const isRerouted: boolean = isLeaving && moves.length === 0 && general.length === 0
@@ -102,7 +103,7 @@ export function changeDirector({ directors }: Situation, host: string, change: P
 }
 
 function keepDistinct<Item>(items: readonly Item[]): Item[] {
-  return [...new Map(items.map(each => [JSON.stringify(each), each])).values()]
+  return uniqueBy(items, each => JSON.stringify(each))
 }
 
 /** `192.0.2.10 moves to lvs2, and nobody answers for up to 3.6 s` */

@@ -2,6 +2,7 @@
 
 import { elsewhere } from '../../core/action.ts'
 import { familyOf, isOfLoopback } from '../../core/address.ts'
+import { namesOf, unique } from '../../core/lists.ts'
 import { joinWords } from '../../core/text.ts'
 import type { DescribedInstance } from '../../parsers/keepalived/configuration.ts'
 import type { Director, Event, Tracked } from '../../simulation/situation.ts'
@@ -90,7 +91,7 @@ export function predictFailure(cluster: Cluster, failures: readonly [Failure, ..
     ...dead.flatMap(each => adviseTracking(each, cluster)),
   ])
   const cutOff = failures.flatMap(each => (isCutOff(each, rest) ? each.host : []))
-  const servers = [...new Set([...dead, ...cutOff])].flatMap(each => findUsedServer(each, rest) ?? [])
+  const servers = unique([...dead, ...cutOff]).flatMap(each => findUsedServer(each, rest) ?? [])
   return addServers(
     { ...prediction, condition, concerns, outcome: prediction.outcome + describePromotions(promotions) },
     servers.map(each => predictServerFailure(rest, each)),
@@ -147,7 +148,7 @@ function judgeUnnoticed({ host, tracker }: Failure, cluster: Cluster): Concern |
     text: `keepalived does not notice it, and keeps ${joinWords(vips, 3)} there`,
     because,
     actions: [elsewhere(action)],
-    about: { host, vips, instances: users.map(({ name }) => name), trackers: [found.name] },
+    about: { host, vips, instances: namesOf(users), trackers: [found.name] },
     values: { reason: kind === 'not-run' ? 'not run' : 'finds itself' },
   }
 }
@@ -167,7 +168,7 @@ function judgeBrokenTracker({ host, tracker }: Failure, cluster: Cluster): Conce
     findBrokenScript(cluster, host, { keyword: 'script', tracker: watch.name, program: watch.program })
   if (problem === undefined) return []
   const vips: string[] = listVipAddresses(users)
-  const instances: string[] = users.map(({ name }) => name)
+  const instances: string[] = namesOf(users)
   const common = { ...blame(problem, cluster), about: { host, vips, instances, trackers: [tracker.name] } }
   if (!isCertain(problem)) return { ...common, ...unpredictable, text: 'keepalived may not notice it' }
   const text: string = `keepalived does not notice it, and keeps ${joinWords(vips, 3) || 'the role MASTER'} there`
@@ -187,7 +188,7 @@ function adviseTracking(host: string, cluster: Cluster): Concern | [] {
   const known = new Set(listKnownPrograms(host, cluster).flatMap(each => each.services))
   const services = listPrograms(cluster, new Set(vips)).filter(({ key }) => !known.has(key))
   if (services.length === 0) return []
-  const instances = blind.map(({ name }) => name)
+  const instances = namesOf(blind)
   const subject = { instance: joinWords(instances, 3), vips: [], trackers: [] }
   const [because, action] = explainStay({ kind: 'untracked' }, subject)
   return {

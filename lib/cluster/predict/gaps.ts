@@ -4,6 +4,7 @@ import { type Action, daemon, elsewhere, fix, runCommand } from '../../core/acti
 import type { Gap } from '../../core/gap.ts'
 import { storeGap } from '../../core/gap.ts'
 import { groupAlike } from '../../core/group-alike.ts'
+import { unique } from '../../core/lists.ts'
 import { joinWords } from '../../core/text.ts'
 import { newestVersion, unknownVersion } from '../../parsers/keepalived/version.ts'
 import type { Cluster } from '../model/cluster.ts'
@@ -33,7 +34,7 @@ function* findGaps(cluster: Cluster): Generator<Gap> {
   for (const director of cluster.directors) {
     const { name, whyNoServices, filterGrant: grant } = director
     const instances = director.instances.or([])
-    const trackers = [...new Set(instances.flatMap(listUnlogged).map(each => each.name))]
+    const trackers = unique(instances.flatMap(listUnlogged).map(each => each.name))
     if (trackers.length > 0)
       yield makeGap(
         `the state of ${joinWords(trackers, 3)} on ${name}`,
@@ -66,7 +67,7 @@ function* listLostSources(cluster: Cluster): Generator<Gap> {
     )
   const logs = cluster.evidence.sources.filter(({ hidesRequests }) => hidesRequests)
   if (logs[0] !== undefined) {
-    const hosts: string = joinWords([...new Set(logs.map(({ host }) => host))], 3)
+    const hosts: string = joinWords(unique(logs.map(({ host }) => host)), 3)
     yield makeGap(
       `the requests of real clients on ${hosts}`,
       logs[0].reason ?? `${logs[0].name} does not show them`,

@@ -3,6 +3,7 @@
 import { daemon, elsewhere, fix, joinCommands, repeatFor, rollOut } from '../../core/action.ts'
 import { familyOf } from '../../core/address.ts'
 import { groupAlike } from '../../core/group-alike.ts'
+import { orderBy } from '../../core/lists.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import type { State } from '../../core/state.ts'
 import { joinWords, plural, withVerb } from '../../core/text.ts'
@@ -140,7 +141,7 @@ function chooseObstacle({ obstacles }: Move, { situation }: Cluster): Obstacle |
     situation.directors.some(({ name, keepalived }) => name === director && keepalived === 'running')
   return obstacles
     .filter(each => !isAssumed(each))
-    .toSorted((one, other) => lastResorts.indexOf(one.kind) - lastResorts.indexOf(other.kind))[0]
+    .toSorted(orderBy(each => lastResorts.indexOf(each.kind)))[0]
 }
 
 function explainMove(obstacle: Obstacle, move: Move, cluster: Cluster): Explanation {

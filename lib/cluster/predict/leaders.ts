@@ -2,6 +2,7 @@
 
 import { describeLeaderHint } from '../../checks/lvs-director/words.ts'
 import { type Action, elsewhere, fix } from '../../core/action.ts'
+import { unique } from '../../core/lists.ts'
 import { joinWords } from '../../core/text.ts'
 import type { Director, Event, Situation } from '../../simulation/situation.ts'
 import type { Obstacle } from '../../simulation/vrrp/course.ts'
@@ -37,7 +38,7 @@ export function listPromotions({ leaderships, situation }: Cluster, events: read
 
 /** Follows the outcome. The time that the database needs is unknown. */
 export function describePromotions(promotions: readonly Event[]): string {
-  const names = joinWords([...new Set(promotions.map(({ director }) => director))])
+  const names = joinWords(unique(promotions.map(({ director }) => director)))
   return names && ` after the database has made ${names} its leader`
 }
 

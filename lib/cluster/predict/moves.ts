@@ -1,5 +1,6 @@
 /** The VIPs in a series of events. */
 
+import { unique } from '../../core/lists.ts'
 import { joinWords } from '../../core/text.ts'
 import type { DescribedInstance } from '../../parsers/keepalived/configuration.ts'
 import type { Leaders } from '../../simulation/ipvs/holders.ts'
@@ -117,7 +118,7 @@ export function listRivals({ doubt, before }: VipCourse): readonly string[] | un
     outcomes.every(
       ([holder, other]) => holder !== undefined && other === undefined && !before.includes(holder),
     )
-  return isTie ? [...new Set(outcomes.flat())].toSorted() : undefined
+  return isTie ? unique(outcomes.flat()).toSorted() : undefined
 }
 
 /** The moves for each standby that may win a tie. */

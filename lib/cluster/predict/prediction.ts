@@ -1,5 +1,6 @@
 import type { Action } from '../../core/action.ts'
 import type { Gap } from '../../core/gap.ts'
+import { sumOf, unique, uniqueBy } from '../../core/lists.ts'
 import { type State, severity, worst } from '../../core/state.ts'
 import type { ServiceCourse } from '../../simulation/ipvs/course.ts'
 import type { Situation, Tracked } from '../../simulation/situation.ts'
@@ -89,14 +90,15 @@ export function describeQuestion(question: Question): string {
 
 /** Beside a bad verdict, they would mislead. */
 export function listPrecedents(predictions: readonly Prediction[]): string[] {
-  return predictions.every(isAllowed)
-    ? [...new Set(predictions.flatMap(({ precedents = [] }) => precedents))]
-    : []
+  return predictions.every(isAllowed) ? unique(predictions.flatMap(({ precedents = [] }) => precedents)) : []
 }
 
 /** Each subject once. */
 export function listUnseen(predictions: readonly Prediction[]): Gap[] {
-  return [...new Map(predictions.flatMap(({ unseen }) => unseen).map(gap => [gap.subject, gap])).values()]
+  return uniqueBy(
+    predictions.flatMap(({ unseen }) => unseen),
+    gap => gap.subject,
+  )
 }
 
 export function countBroken(parts: readonly Pick<Prediction, 'broken'>[]): number | undefined {
@@ -105,11 +107,7 @@ export function countBroken(parts: readonly Pick<Prediction, 'broken'>[]): numbe
 
 /** undefined if one of the numbers is unknown. */
 export function addUpKnown(numbers: readonly (number | undefined)[]): number | undefined {
-  return numbers.includes(undefined) ? undefined : addUp(numbers, each => each)
-}
-
-export function addUp<Item>(items: readonly Item[], countOf: (item: Item) => number | undefined): number {
-  return items.reduce((sum, each) => sum + (countOf(each) ?? 0), 0)
+  return numbers.includes(undefined) ? undefined : sumOf(numbers, each => each ?? 0)
 }
 
 /** The largest of the values, but at least 0. */

@@ -2,6 +2,7 @@
 
 import { elsewhere } from '../../core/action.ts'
 import { joinAbout } from '../../core/finding.ts'
+import { orderBy, unique } from '../../core/lists.ts'
 import { severity } from '../../core/state.ts'
 import { joinWords, withVerb } from '../../core/text.ts'
 import type { Cluster } from '../model/cluster.ts'
@@ -32,9 +33,10 @@ export function listHurting({ problems, faults }: Cluster): readonly Problem[] {
     return problems
       .filter(each => felt.has(each))
       .toSorted(
-        (one, other) =>
-          Number(other.place === 'service') - Number(one.place === 'service') ||
-          severity(one.state) - severity(other.state),
+        orderBy(
+          each => each.place !== 'service',
+          each => severity(each.state),
+        ),
       )
   })
 }
@@ -75,7 +77,7 @@ function describeRest(lasts: readonly Problem[], unknown: readonly Problem[], cl
   const shown = (lasts.length > 0 ? lasts : unknown).filter(
     ({ place, rule, clients }) => place === 'service' || (rule === 'no-back-end' && clients === 'all fail'),
   )
-  const services = [...new Set(shown.flatMap(each => [...(each.services ?? [])]))]
+  const services = unique(shown.flatMap(each => [...(each.services ?? [])]))
   const { websites = [], pools = [] } = joinAbout(lasts.map(({ about }) => about))
   const names =
     websites.length + pools.length === 0

@@ -5,6 +5,7 @@ import type { OwnProgram } from '../../balancers/program.ts'
 import { elsewhere, fix } from '../../core/action.ts'
 import type { Gap } from '../../core/gap.ts'
 import { groupAlike } from '../../core/group-alike.ts'
+import { namesOf, unique } from '../../core/lists.ts'
 import { joinWords, withVerb } from '../../core/text.ts'
 import type { Watch } from '../../parsers/keepalived/candidate.ts'
 import type { DescribedInstance } from '../../parsers/keepalived/configuration.ts'
@@ -53,7 +54,7 @@ export function listUnprovenTrackers(host: string, cluster: Cluster): Gap[] {
         listNames(program).some(each => `${name} ${path}`.includes(each))
       const able = trackers.filter(({ sight }) => sight !== 'blind')
       if (able.length === 0 || able.some(each => each.sight === 'notices' || isNamedAfter(each))) return []
-      const names: string[] = able.map(({ name }) => name)
+      const names: string[] = namesOf(able)
       return makeGap(
         `whether ${withVerb(names, 'notices', 'notice', 3)} the death of ${program.name}`,
         'the prediction runs no script',
@@ -128,7 +129,7 @@ function listNames({ name, unit, process }: OwnProgram): string[] {
 
 function reportUntracked(host: string, { name }: OwnProgram, blind: readonly Dependent[]): Concern {
   const services: Service[] = blind.flatMap(each => each.services)
-  const vips: string[] = [...new Set(services.flatMap(({ vip }) => vip ?? []))]
+  const vips: string[] = unique(services.flatMap(({ vip }) => vip ?? []))
   const instances: string[] = blind.map(({ instance }) => instance)
   const [, action] = explainStay(
     { kind: 'untracked' },
@@ -142,7 +143,7 @@ function reportUntracked(host: string, { name }: OwnProgram, blind: readonly Dep
     rule: 'service-untracked',
     state: 'CRITICAL',
     text: `${withVerb(vips, 'stays', 'stay', 3)} there, and clients of ${joinServices(services)} get no answer`,
-    because: reasons.length === 0 ? start : `${start}: ${joinWords([...new Set(reasons)], 3)}`,
+    because: reasons.length === 0 ? start : `${start}: ${joinWords(unique(reasons), 3)}`,
     actions: [hasFailing ? findCause : elsewhere(action)],
     about: { host, vips, instances, services: services.map(({ key }) => key) },
     isByDesign: true,

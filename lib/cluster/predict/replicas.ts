@@ -1,7 +1,9 @@
 /** A failover to a replica with old data loses writes. An earlier test of the failover does not change that. */
+
 import { adviseOnReplication } from '../../checks/vip-service/database/words.ts'
 import { elsewhere, look } from '../../core/action.ts'
 import type { Gap } from '../../core/gap.ts'
+import { namesOf } from '../../core/lists.ts'
 import { describeReplication, isBroken } from '../../core/replication.ts'
 import { joinWords } from '../../core/text.ts'
 import type { ServiceCourse } from '../../simulation/ipvs/course.ts'
@@ -22,28 +24,17 @@ interface Succession {
   readonly candidates: readonly Replica[]
 }
 
-export function judgeStandbyData(moves: readonly Move[], cluster: Cluster): Concern[] {
-  return listTakeovers(moves, cluster).flatMap(each => judgeSuccession(each, cluster))
+interface Judged {
+  readonly concerns: readonly Concern[]
+  readonly unseen: readonly Gap[]
 }
 
-export function listUnseenStandbys(moves: readonly Move[], cluster: Cluster): Gap[] {
-  return listUnseen(listTakeovers(moves, cluster))
+export function judgeStandbyData(moves: readonly Move[], cluster: Cluster): Judged {
+  return judgeSuccessions(listTakeovers(moves, cluster), cluster)
 }
 
-export function judgeSuccessors(
-  courses: readonly ServiceCourse[],
-  lost: Subject,
-  cluster: Cluster,
-): Concern[] {
-  return listPromotions(courses, lost, cluster).flatMap(each => judgeSuccession(each, cluster))
-}
-
-export function listUnseenSuccessors(
-  courses: readonly ServiceCourse[],
-  lost: Subject,
-  cluster: Cluster,
-): Gap[] {
-  return listUnseen(listPromotions(courses, lost, cluster))
+export function judgeSuccessors(courses: readonly ServiceCourse[], lost: Subject, cluster: Cluster): Judged {
+  return judgeSuccessions(listPromotions(courses, lost, cluster), cluster)
 }
 
 function listTakeovers(moves: readonly Move[], { services }: Cluster): Succession[] {
@@ -73,10 +64,11 @@ function listPromotions(courses: readonly ServiceCourse[], lost: Subject, { inde
   })
 }
 
-function listUnseen(all: readonly Succession[]): Gap[] {
-  return listReplicaGaps(
-    all.flatMap(({ candidates }) => candidates.filter(({ state }) => state === 'unknown')),
+function judgeSuccessions(all: readonly Succession[], cluster: Cluster): Judged {
+  const unknown: Replica[] = all.flatMap(({ candidates }) =>
+    candidates.filter(({ state }) => state === 'unknown'),
   )
+  return { concerns: all.flatMap(each => judgeSuccession(each, cluster)), unseen: listReplicaGaps(unknown) }
 }
 
 function lacksWrites(replica: Replica): boolean {
@@ -104,10 +96,7 @@ function judgeSuccession({ service, candidates }: Succession, { problems }: Clus
       values: { reason: 'replica not ready', director },
       isByDesign: true,
     })
-  const names: string = joinWords(
-    broken.map(each => each.name),
-    3,
-  )
+  const names: string = joinWords(namesOf(broken), 3)
   const isCertain: boolean = broken.length === candidates.length
   return {
     rule: 'service-would-fail',

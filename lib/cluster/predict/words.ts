@@ -6,6 +6,7 @@ import { type Action, addLastingSteps, elsewhere, fix, look } from '../../core/a
 import { describeAge } from '../../core/days.ts'
 import type { About } from '../../core/finding.ts'
 import type { Gap } from '../../core/gap.ts'
+import { unique } from '../../core/lists.ts'
 import type { Mark } from '../../core/mark.ts'
 import { shortenKey } from '../../core/service.ts'
 import { count, joinWords, plural } from '../../core/text.ts'
@@ -35,7 +36,7 @@ export function nameServices(services: readonly Pick<ServiceCourse, 'key' | 'web
   const names = services.flatMap(
     ({ key, websites }) => websites ?? shortenKey(key).replace(/^FWM /, 'fwmark '),
   )
-  return joinWords([...new Set(names)], 3)
+  return joinWords(unique(names), 3)
 }
 
 export function aboutServices(
@@ -45,8 +46,8 @@ export function aboutServices(
 ): About {
   return {
     host,
-    vips: [...new Set(services.flatMap(({ vip }) => vip ?? []))],
-    services: [...new Set(services.map(({ key }) => key))],
+    vips: unique(services.flatMap(({ vip }) => vip ?? [])),
+    services: unique(services.map(({ key }) => key)),
     realServers: realServers.length > 0 ? realServers : undefined,
   }
 }
@@ -121,5 +122,5 @@ export function joinServices(services: readonly Service[]): string {
 }
 
 export function listWrong(group: readonly ServiceCourse[]): string[] {
-  return [...new Set(group.flatMap(({ wrong = [] }) => wrong))]
+  return unique(group.flatMap(({ wrong = [] }) => wrong))
 }

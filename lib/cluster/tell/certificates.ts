@@ -4,6 +4,7 @@ import { formatEndpoint } from '../../core/endpoint.ts'
 import { type Finding, state } from '../../core/finding.ts'
 import { mentionGaps } from '../../core/gap.ts'
 import { groupAlike, type NonEmpty } from '../../core/group-alike.ts'
+import { orderBy, unique } from '../../core/lists.ts'
 import { shortenKey } from '../../core/service.ts'
 import { type State, severity } from '../../core/state.ts'
 import { joinWords } from '../../core/text.ts'
@@ -32,7 +33,12 @@ export function rateCertificates({ certificates, ended }: Cluster): RatedCertifi
     const level: State = days < critical ? 'CRITICAL' : days < warning ? 'WARNING' : 'OK'
     return [{ ...each, chain, days, state: level === 'OK' ? level : (chosen ?? level) }]
   })
-  return rated.toSorted((one, other) => severity(one.state) - severity(other.state) || one.days - other.days)
+  return rated.toSorted(
+    orderBy(
+      each => severity(each.state),
+      each => each.days,
+    ),
+  )
 }
 
 /** The verdict for `--certificates only`. Its first line is the whole notification. */
@@ -72,7 +78,7 @@ export function judgeCertificates(cluster: Cluster): Finding {
   const past: string = `The check cannot see a certificate now. The last known ${next}`
   return old.length === rated.length
     ? state('OK', makeRobust(past))
-    : state('OK', makeRobust(text + mentionGaps([...new Set(hidden)])))
+    : state('OK', makeRobust(text + mentionGaps(unique(hidden))))
 }
 
 /** @param own the certificates of one service, the worst first */

@@ -2,6 +2,7 @@
 
 import { isUsable, type Pool, type Server, summarizeServer } from '../../balancers/tree.ts'
 import { groupAlike } from '../../core/group-alike.ts'
+import { orderBy, uniqueBy } from '../../core/lists.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Branch } from '../model/parts.ts'
 
@@ -96,7 +97,7 @@ export function listTables({ services, trees, findDirector }: Cluster): Table[] 
     }),
   )
   return [...configured, ...groupAlike(strays, ({ service }) => service)].flatMap(same =>
-    same.toSorted((one, other) => Number(other.isActive) - Number(one.isActive)),
+    same.toSorted(orderBy(each => !each.isActive)),
   )
 }
 
@@ -113,7 +114,7 @@ function listBackEnds(all: readonly Server[]): TableServer[] {
   const known = all
     .filter(each => summarizeServer(each) !== 'unknown')
     .map(each => ({ ...each, entries: each.connections, isSorry: false, isUp: isUsable(each) }))
-  return [...new Map(known.map(each => [each.name, each])).values()]
+  return uniqueBy(known, each => each.name)
 }
 
 /** A sorry server may share its entry with a real server. */

@@ -1,4 +1,5 @@
 /** The present traffic as numbers, for the picture, the page, perfdata and metrics. A value that is unknown is absent, never 0. */
+
 import {
   chooseTraffic,
   longestLookSeconds,
@@ -9,6 +10,7 @@ import {
   type Traffic,
 } from '../../balancers/traffic/traffic.ts'
 import { listPoolNames, listServing, type Pool, type Server, type Website } from '../../balancers/tree.ts'
+import { sumOf, unique } from '../../core/lists.ts'
 import type { OwnTree, Parts } from '../model/parts.ts'
 import { joinSeen, listActiveTrees, listPoolTraffic, listSeen } from '../model/traffic.ts'
 
@@ -76,7 +78,7 @@ export function sumRates(all: readonly (Rates | undefined)[]): Rates | undefined
     failed,
     ms,
   } = sumStretches(known.map(each => ({ ...each, age: 0, requests: each.count, failed: each.failed ?? 0 })))
-  const rate: number = known.reduce((sum, each) => sum + (each.perSecond ?? Number.NaN), 0)
+  const rate: number = sumOf(known, each => each.perSecond ?? Number.NaN)
   const perSecond: number | undefined = Number.isNaN(rate) ? undefined : round(rate)
   if (request === undefined) return { unit: 'connection', count, seconds, perSecond }
   const isWhole: boolean = request.every(each => each.count === 0 || each.failedShare !== undefined)
@@ -121,7 +123,7 @@ export function indexRates({ trees, services }: Parts): RatesOfParts {
   const branches = services.flatMap(each => each.branches).filter(({ isActive }) => isActive)
   const active = new Set<Website | Pool>(branches.flatMap(({ websites, pools }) => [...websites, ...pools]))
   const rates = new Map<Website | Pool | Server, Rates | undefined>()
-  const findSharing = indexSharing([...new Set(branches.flatMap(({ pools }) => pools))])
+  const findSharing = indexSharing(unique(branches.flatMap(({ pools }) => pools)))
   for (const { websites, pools } of trees) {
     const own: Pool[] = pools.filter(each => active.has(each))
     for (const pool of own)
@@ -163,6 +165,6 @@ function indexOwnPools(websites: readonly Website[], pools: readonly Pool[]): (w
     const isShared = (pool: string): boolean =>
       (owners.get(pool)?.size ?? 0) > Math.min(1, website.names.length)
     const found = names.flatMap(name => website.services.flatMap(key => byPlace.get(`${key} ${name}`) ?? []))
-    return names.some(isShared) ? [] : [...new Set(found)]
+    return names.some(isShared) ? [] : unique(found)
   }
 }

@@ -6,6 +6,7 @@ import { expandWords } from '../../cluster/site/options/typed-words.ts'
 import type { SavedLook } from '../../cluster/wire/saved-look.ts'
 import { fix } from '../../core/action.ts'
 import { formatTime } from '../../core/days.ts'
+import { namesOf, unique } from '../../core/lists.ts'
 import { advise } from '../../core/nearest.ts'
 import { renderLine } from '../../core/render.ts'
 import { exitCodes } from '../../core/state.ts'
@@ -55,13 +56,13 @@ async function listDiffs(values: DiffOptions, signal: AbortSignal, program: Aski
   if (signal.aborted) throw new Refusal('lvs-checks diff was stopped before it finished')
   return clusters.flatMap(cluster => {
     const named: string[] = names.flatMap(each => findHost(each, cluster) ?? [])
-    const directors: string[] = cluster.directors.map(({ name }) => name)
+    const directors: string[] = namesOf(cluster.directors)
     const usual: string[] = cluster.isOneHost
       ? [cluster.name]
       : (since ?? earlier)
         ? listHosts(cluster)
         : directors
-    const hosts: string[] = [...new Set(named.length > 0 ? named : usual)]
+    const hosts: string[] = unique(named.length > 0 ? named : usual)
     const ofDisk: Diff[] = hosts.map(host => compareWithDisk(host, cluster))
     if (earlier !== undefined) {
       const old: Cluster | undefined = earlier.find(({ name }) => name === cluster.name)

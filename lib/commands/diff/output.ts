@@ -7,6 +7,7 @@ import {
   publishDifference,
 } from '../../cluster/model/settings/words.ts'
 import { groupAlike, type NonEmpty } from '../../core/group-alike.ts'
+import { unique } from '../../core/lists.ts'
 import { renderFacts } from '../../core/render.ts'
 import { exitCodes } from '../../core/state.ts'
 import { clean, count, joinWords } from '../../core/text.ts'
@@ -24,7 +25,7 @@ export function renderText(all: readonly Diff[]): Result {
     ({ section, reason }) => `${section} ${reason}`,
   ).map(
     same =>
-      `not compared on ${joinWords([...new Set(same.map(({ host }) => host))])}: ${same[0].section}: ${same[0].reason}`,
+      `not compared on ${joinWords(unique(same.map(({ host }) => host)))}: ${same[0].section}: ${same[0].reason}`,
   )
   const compared = new Set(all.flatMap(each => each.compared))
   const hosts = new Set(

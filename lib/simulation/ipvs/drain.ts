@@ -1,3 +1,4 @@
+import { sumOf } from '../../core/lists.ts'
 import { isOverloaded, serve } from './outcome.ts'
 import { isServing, type Member, type SimulatedPool } from './pool.ts'
 
@@ -17,7 +18,7 @@ export function canDrain(
     isLeaving(each) ? { ...each, weight: 0, hadWeight: true } : each,
   )
   const drained: SimulatedPool = { ...pool, members }
-  const weight: number = members.filter(isServing).reduce((sum, { real }) => sum + (real?.weight ?? 0), 0)
+  const weight: number = sumOf(members.filter(isServing), ({ real }) => real?.weight ?? 0)
   // A reload would keep the quorum with less, but the next start of keepalived would not reach it.
   return weight >= quorum + hysteresis && serve(drained).outcome === 'served' && !isOverloaded(drained, pool)
 }

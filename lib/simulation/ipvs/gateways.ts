@@ -1,3 +1,4 @@
+import { uniqueBy } from '../../core/lists.ts'
 import { networkOf } from '../../core/subnet.ts'
 import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import { poolsOf } from './pool.ts'
@@ -27,7 +28,7 @@ function findGateways(model: DescribedModel): Map<string, readonly string[]> {
       isGuess: vip.family === 4 && vip.prefix === 32,
     }))
   const networks = Map.groupBy(vips, ({ address, prefix }) => `${networkOf(address, prefix)} ${prefix}`)
-  const sizes = [...new Map(vips.map(each => [`${each.family} ${each.prefix}`, each])).values()]
+  const sizes = uniqueBy(vips, each => `${each.family} ${each.prefix}`)
   const gateways = new Map<string, readonly string[]>()
   for (const { key, members } of poolsOf({ model }).values()) {
     const real = members.find(each => each.real?.method === 'NAT')?.real

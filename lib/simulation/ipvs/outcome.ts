@@ -1,3 +1,4 @@
+import { sumOf } from '../../core/lists.ts'
 import { findScheduler } from '../../parsers/ipvs/schedulers.ts'
 import type { ServiceCourse } from './course.ts'
 import { addressesOf, countOpen, isServing, type Member, type SimulatedPool } from './pool.ts'
@@ -47,19 +48,19 @@ export function isOverloaded(pool: SimulatedPool, load: SimulatedPool): boolean 
   const serving = pool.members.filter(isServing)
   if (serving.length === 0) return false
   const { hashes, isLimitedByWeight } = findScheduler(pool.scheduler)
-  const weights = serving.reduce((sum, { weight = 0 }) => sum + weight, 0)
+  const weights = sumOf(serving, ({ weight = 0 }) => weight)
   if (isLimitedByWeight && (countOpen(load.members) ?? 0) >= weights + serving.length) return true
   // For uthreshold, the kernel also counts the connections that have ended.
   const entries = countEntries(load)
   const limitOf = ({ real }: Member) => real?.upper || Number.POSITIVE_INFINITY
-  if (!lacksFallback(pool)) return entries >= serving.reduce((sum, each) => sum + limitOf(each), 0)
+  if (!lacksFallback(pool)) return entries >= sumOf(serving, limitOf)
   const shareOf = ({ weight = 0 }: Member) =>
     hashes === 'client' ? weight / weights : pool.vip === undefined ? 1 / serving.length : 1
   return serving.some(each => entries * shareOf(each) >= limitOf(each))
 }
 
 export function countEntries({ members }: SimulatedPool): number {
-  return members.reduce((sum, { entries }) => sum + entries, 0)
+  return sumOf(members, ({ entries }) => entries)
 }
 
 /**

@@ -1,3 +1,4 @@
+import { sumOf, unique } from '../../core/lists.ts'
 import { formatService } from '../../core/service.ts'
 import type {
   DescribedModel,
@@ -103,7 +104,7 @@ function findEmptyMark(key: string, rows: ReadonlyMap<string, TableRow>): TableR
 
 /** The table that keepalived makes if all health checks pass. */
 function assumeHealthy(block: DescribedVirtualServer, reals: readonly DescribedRealServer[]): Member[] {
-  const sum = reals.reduce((all, { weight }) => all + weight, 0)
+  const sum = sumOf(reals, ({ weight }) => weight)
   const isSorry = block.sorryServer !== undefined && (sum === 0 || sum < block.quorum + block.hysteresis)
   return [
     ...reals.map(real => ({
@@ -180,7 +181,7 @@ export function isDown({ real, weight }: Member, pool: SimulatedPool): boolean {
 
 /** Sorted, because the order of the kernel changes whenever a real server returns. */
 export function addressesOf(members: readonly Member[]): string[] {
-  const all = [...new Set(members.map(({ address }) => address))]
+  const all = unique(members.map(({ address }) => address))
   return all.sort((one, other) => one.length - other.length || (one < other ? -1 : 1))
 }
 

@@ -1,4 +1,5 @@
 import { parseAddress } from '../../core/address.ts'
+import { unique } from '../../core/lists.ts'
 import type { Entry, Outline } from './outline.ts'
 
 /** A keyword or a block that two configurations do not have in the same way. */
@@ -40,7 +41,7 @@ export function compareOutlines(
 type Groups = ReadonlyMap<string, readonly Entry[]>
 
 function compareGroups(old: Groups, current: Groups, within: readonly Entry[]): Difference[] {
-  return [...new Set([...old.keys(), ...current.keys()])].flatMap(key => {
+  return unique([...old.keys(), ...current.keys()]).flatMap(key => {
     const [before = [], after = []] = [old.get(key), current.get(key)]
     const head = after[0] ?? before[0]
     if (head === undefined || spell(before) === spell(after)) return []

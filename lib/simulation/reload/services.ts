@@ -1,3 +1,4 @@
+import { sumOf } from '../../core/lists.ts'
 import type {
   DescribedModel,
   DescribedRealServer,
@@ -77,7 +78,7 @@ function planService(
   )
   const hadQuorum = isKnown && before !== undefined && hasQuorum(before)
   const needed = Math.max(1, block.quorum + (hadQuorum ? -block.hysteresis : block.hysteresis))
-  const weight = servers.reduce((sum, each) => sum + (each.isAlive ? each.real.weight : 0), 0)
+  const weight = sumOf(servers, each => (each.isAlive ? each.real.weight : 0))
   const isSorry = weight < needed && block.sorryServer !== undefined
   const withdraw = (each: ServerPlan) => ({ ...each, weight: each.real.inhibitOnFailure ? 0 : undefined })
   const sorry = configured.members.flatMap(each =>
@@ -124,7 +125,7 @@ export function isReplacedBySorry({ members }: SimulatedPool): boolean {
 function hasQuorum(pool: SimulatedPool): boolean {
   const { quorum, hysteresis } = pool.block
   const alive = pool.members.filter(each => each.real !== undefined && !isDown(each, pool))
-  const weight = alive.reduce((sum, { real }) => sum + (real?.weight ?? 0), 0)
+  const weight = sumOf(alive, ({ real }) => real?.weight ?? 0)
   return !isReplacedBySorry(pool) && weight >= Math.max(1, quorum - hysteresis)
 }
 

@@ -1,4 +1,5 @@
 /** Reads from the final state of a machine why the VIPs are not where they should be. */
+import { uniqueBy } from '../../core/lists.ts'
 import type { Mark } from '../../core/mark.ts'
 import type { Watch } from '../../parsers/keepalived/candidate.ts'
 import type { Tracked } from '../situation.ts'
@@ -205,5 +206,5 @@ function listFailing(nodes: readonly Node[], { plan }: Ending, causesFault: bool
       return causesFault ? now === 'FAULT' : Number(now) < Number(healthy)
     }),
   )
-  return [...new Map(found.map(({ kind, name }) => [keyOf({ kind, name }), { kind, name }])).values()]
+  return uniqueBy(found, keyOf).map(({ kind, name }) => ({ kind, name }))
 }

@@ -1,4 +1,5 @@
 /** Turns an event into that which happens to each instance. */
+import { unique } from '../../core/lists.ts'
 import type { Watch } from '../../parsers/keepalived/candidate.ts'
 import type { Event, Seconds } from '../situation.ts'
 import { findTraits } from './adverts.ts'
@@ -66,7 +67,7 @@ export function nodeOf({ wiring }: Before, { nodes }: Pick<Machine, 'nodes'>, se
 }
 
 function listUnits(seats: readonly Seat[]): (readonly Seat[])[] {
-  return [...new Set(seats.map(({ unit }) => unit))]
+  return unique(seats.map(({ unit }) => unit))
 }
 
 function endAll(before: Before, seats: readonly Seat[], resigns: (seat: Seat) => boolean): Step {
@@ -131,7 +132,7 @@ function planTracker(
     const isOnlyFault = isFault && priority === stanceOf(before, seat).condition.priority
     return isOnlyFault ? `${seat.unit[0]?.order}` : `${seat.order} ${isFault} ${priority}`
   })
-  const planKey = `${event.director} ${noticed.least} ${noticed.most} ${[...new Set(effects)]}`
+  const planKey = `${event.director} ${noticed.least} ${noticed.most} ${unique(effects)}`
   if (kind !== 'interface')
     return { steps: [changeAll(before, 0, conditions)], noticed, readAfter, key: planKey }
   return { steps: [changeAll(before, 0, links), changeAll(before, noticed.most, conditions)], readAfter }

@@ -1,4 +1,5 @@
 /** Plays a plan several times, with different luck. */
+import { unique } from '../../core/lists.ts'
 import type { Seconds } from '../situation.ts'
 import { assemble, type Chance } from './assemble.ts'
 import { type Before, noChance } from './before.ts'
@@ -63,7 +64,7 @@ function runTrials(arena: Arena, before: Before, plan: EventPlan, isOnce: boolea
 
 /** The extremes: just after an advert and just before one, with each director as the fastest. Then some mixtures. */
 function listChances({ seats }: Arena, { world, wiring }: Before): Chance[] {
-  const names = [...new Set(seats.map(({ director }) => director))]
+  const names = unique(seats.map(({ director }) => director))
   const extremes = names.slice(0, 8).flatMap(fastest =>
     [0.001, 0.999].map(phase => ({
       phaseOf: () => phase,
@@ -129,7 +130,7 @@ function findFate(lot: Lot, before: Before, plan: EventPlan, machine: Machine, r
     })
   const listClaimsAt = (time: number): Claim[] =>
     spans.filter(({ times }) => times.findLastIndex(each => each <= time) % 2 === 0).map(({ claim }) => claim)
-  const moments = [...new Set([0, ...spans.flatMap(({ times }) => times.filter(each => each > 0))])].sort(
+  const moments = unique([0, ...spans.flatMap(({ times }) => times.filter(each => each > 0))]).sort(
     (one, other) => one - other,
   )
   if ((moments.at(-1) ?? 0) > restlessFrom) {

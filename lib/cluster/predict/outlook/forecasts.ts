@@ -1,6 +1,7 @@
 /** Every single failure in a short list, for the page of `status`. */
 
 import { groupAlike } from '../../../core/group-alike.ts'
+import { namesOf } from '../../../core/lists.ts'
 import type { State } from '../../../core/state.ts'
 import { count, withVerb } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
@@ -43,7 +44,7 @@ function groupRepeated(predictions: readonly Prediction[]): Forecast[] {
 }
 
 function groupForecasts(predictions: readonly Prediction[], cluster: Cluster): Forecast[] {
-  const directors = new Set(cluster.situation.directors.map(({ name }) => name))
+  const directors = new Set(namesOf(cluster.situation.directors))
   const kind: string = `${nameKind(cluster.trees)}s`
   const isOfServer = ({ question: { host } }: Prediction): boolean => !directors.has(host)
   const identify = (each: Prediction): string => {

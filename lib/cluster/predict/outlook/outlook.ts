@@ -4,6 +4,7 @@ import { isPaused } from '../../../balancers/tree.ts'
 import { joinAbout } from '../../../core/finding.ts'
 import { type Gap, gapLimit } from '../../../core/gap.ts'
 import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
+import { orderBy, unique } from '../../../core/lists.ts'
 import { severity } from '../../../core/state.ts'
 import { settle } from '../../../simulation/vrrp/settle.ts'
 import type { Cluster } from '../../model/cluster.ts'
@@ -50,9 +51,7 @@ export function makeOutlook(
   const gaps = predictions.flatMap(({ vips }) =>
     vips.flatMap(each => (each.doubt ? [] : (findGap(each)?.most ?? []))),
   )
-  const worstFirst = sightings.toSorted(
-    (one, other) => severity(one.concern.state) - severity(other.concern.state),
-  )
+  const worstFirst = sightings.toSorted(orderBy(each => severity(each.concern.state)))
   return {
     failures: played.length,
     unsafe: countFailures(['WARNING', 'CRITICAL']),
@@ -83,8 +82,8 @@ function identify({ concern, isPlanned }: Sighting): string {
 
 function join(sightings: NonEmpty<Sighting>): Weakness {
   const [first] = sightings
-  const conditions = [...new Set(sightings.map(({ prediction }) => prediction.condition))]
-  const about = joinAbout([...new Set(sightings.map(({ concern }) => concern.about))])
+  const conditions = unique(sightings.map(({ prediction }) => prediction.condition))
+  const about = joinAbout(unique(sightings.map(({ concern }) => concern.about)))
   return {
     ...first.concern,
     // A test compares the ids of all concerns with the rules.
@@ -92,7 +91,7 @@ function join(sightings: NonEmpty<Sighting>): Weakness {
     conditions: conditions.slice(0, mostConditions),
     failures: conditions.length,
     about: { ...about, host: about.host ?? first.prediction.question.host },
-    keys: [...new Set(sightings.map(({ concern }) => keyOf(concern)))],
+    keys: unique(sightings.map(({ concern }) => keyOf(concern))),
     isPlanned: first.isPlanned || undefined,
   }
 }

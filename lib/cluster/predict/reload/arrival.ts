@@ -1,6 +1,7 @@
 /** keepalived has loaded the file. Is it in the kernel too? */
 
 import { look } from '../../../core/action.ts'
+import { unique } from '../../../core/lists.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { SimulatedPool } from '../../../simulation/ipvs/pool.ts'
 import type { Outline } from '../../../simulation/reload/outline.ts'
@@ -84,7 +85,7 @@ function* judgeTable({ host, plan, loaded }: Pending, table: readonly TableRow[]
     rule: 'kernel-differs',
     state: 'WARNING',
     text: `nothing changes: keepalived has loaded the file, but the kernel differs in ${nameServices(all)}`,
-    because: joinWords([...new Set(all.map(({ reason }) => reason))], 3),
+    because: joinWords(unique(all.map(({ reason }) => reason)), 3),
     actions: [checkDrift(host)],
     about: aboutServices(all, host),
   }

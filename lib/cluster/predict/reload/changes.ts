@@ -1,4 +1,5 @@
 /** The edits of a plan, in the words of keepalived.conf. */
+import { orderBy } from '../../../core/lists.ts'
 import { joinWords, shorten } from '../../../core/text.ts'
 import { hidden } from '../../../parsers/keepalived/file/secrets.ts'
 import { effects } from '../../../simulation/reload/effects.ts'
@@ -14,9 +15,7 @@ export function listChanges({ plan, mistakes, testFailure }: Pending): Change[] 
       ? [testFailure ?? []].flat()
       : mistakes.filter(({ isFatal }) => isFatal)
   const effect = plan.result === 'test fails' ? 'refused' : 'fatal'
-  const edits = plan.edits.toSorted(
-    (one, other) => effects.indexOf(one.effect) - effects.indexOf(other.effect),
-  )
+  const edits = plan.edits.toSorted(orderBy(each => effects.indexOf(each.effect)))
   return [...causes.map(({ text }) => ({ effect, subject: text })), ...edits.map(describeEdit)]
 }
 

@@ -2,6 +2,7 @@
 
 import { fix } from '../../../core/action.ts'
 import type { Gap } from '../../../core/gap.ts'
+import { orderBy } from '../../../core/lists.ts'
 import { spell } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { DescribedRealServer } from '../../../parsers/keepalived/configuration.ts'
@@ -62,7 +63,7 @@ export function summarizeTrials(
     const own = tried.map(({ result }) => result)
     const failure = own
       .filter(each => each.kind === 'failed')
-      .toSorted((one, other) => +other.isFromDirector - +one.isFromDirector)[0]
+      .toSorted(orderBy(each => !each.isFromDirector))[0]
     const { text = 'they pass from this host, but were not run on the director' } =
       own.find(each => each.kind === 'unknown') ?? {}
     const isCertain = own.every(each => each.kind === 'passed' && each.isFromDirector)

@@ -1,6 +1,7 @@
 /** What the new file does to keepalived itself. */
 
 import { elsewhere, fix, orElse } from '../../../core/action.ts'
+import { unique } from '../../../core/lists.ts'
 import type { State } from '../../../core/state.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
 import type { ConfigRule } from '../../../parsers/keepalived/config-rule.ts'
@@ -130,7 +131,7 @@ function* judgeIgnored({ host, plan }: Pending): Generator<Concern> {
     rule: 'change-needs-restart',
     state: 'OK',
     text: 'keepalived ignores a change until its next start',
-    because: `a reload does not apply this: ${joinWords([...new Set(details)], 3)}`,
+    because: `a reload does not apply this: ${joinWords(unique(details), 3)}`,
     actions: [],
     about: { host },
   }

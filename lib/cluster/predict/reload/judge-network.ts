@@ -5,6 +5,7 @@ import { elsewhere, fix } from '../../../core/action.ts'
 import { familyOf, isOfLoopback } from '../../../core/address.ts'
 import type { Gap } from '../../../core/gap.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
+import { unique } from '../../../core/lists.ts'
 import { joinWords } from '../../../core/text.ts'
 import { contains, spanOf } from '../../../parsers/firewall/span.ts'
 import type { VipCourse } from '../../../simulation/vrrp/course.ts'
@@ -56,7 +57,7 @@ export function judgeNewMethods(
   return groupAlike(found, ({ obstacle, isFelt }) => `${obstacle.because} ${isFelt}`).map(same => {
     const [{ obstacle, isFelt }] = same
     const services = same.map(({ service }) => service)
-    const servers: string[] = [...new Set(same.map(({ address }) => address))]
+    const servers: string[] = unique(same.map(({ address }) => address))
     return {
       rule: 'service-would-fail',
       state: isFelt ? 'CRITICAL' : 'WARNING',

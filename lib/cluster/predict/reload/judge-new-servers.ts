@@ -3,6 +3,7 @@
 import { type Action, elsewhere, fix, joinCommands, look } from '../../../core/action.ts'
 import type { Gap } from '../../../core/gap.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
+import { unique } from '../../../core/lists.ts'
 import { spell } from '../../../core/phrase.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
 import { isServing } from '../../../simulation/ipvs/pool.ts'
@@ -65,7 +66,7 @@ function judgeProblems(all: readonly Readiness[], loader: Loader): Concern[] {
       text,
       because: describeProblem(problem, name),
       actions: listFixes(problem).map((each, at) => (at === 0 ? moveTo(name, each) : elsewhere(each))),
-      about: aboutServices(services, loader.host, [...new Set(same.map(({ server }) => server.address))]),
+      about: aboutServices(services, loader.host, unique(same.map(({ server }) => server.address))),
       values: { rule: problem.rule },
     }
   })
@@ -106,7 +107,7 @@ function moveTo(name: string, action: Action): Action {
 function reportDoubt(group: Group, { host }: Loader): Concern {
   const [{ name, doubt }] = group
   const servers: NewServer[] = group.map(({ server }) => server)
-  const addresses: string[] = [...new Set(servers.map(({ address }) => address))]
+  const addresses: string[] = unique(servers.map(({ address }) => address))
   return {
     rule: 'new-server-unseen',
     state: 'UNKNOWN',
@@ -137,7 +138,7 @@ function describeUnseen(group: Group): string {
   )
   const how: string = direct.some(({ method }) => method === 'TUN') ? ' through the tunnel' : ''
   const parts: string[] = [
-    ...(direct.length > 0 ? [`accepts packets for ${joinWords([...new Set(names)], 3)}${how}`] : []),
+    ...(direct.length > 0 ? [`accepts packets for ${joinWords(unique(names), 3)}${how}`] : []),
     ...(nat.length > 0 ? ['sends its answers back through the director'] : []),
   ]
   return `whether ${name} ${parts.join(', and ')}`

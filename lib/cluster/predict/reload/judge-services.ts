@@ -3,6 +3,7 @@
 import { ownConnections } from '../../../balancers/ipvs/counts.ts'
 import { fix } from '../../../core/action.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
+import { sumOf } from '../../../core/lists.ts'
 import type { Mark } from '../../../core/mark.ts'
 import { count, joinWords, plural } from '../../../core/text.ts'
 import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
@@ -21,7 +22,6 @@ import { timeToAdmit, timeToNotice } from '../../../simulation/ipvs/timing.ts'
 import type { ServerPlan } from '../../../simulation/reload/servers.ts'
 import type { ServicePlan } from '../../../simulation/reload/services.ts'
 import type { Concern } from '../../model/problem.ts'
-import { addUp } from '../prediction.ts'
 import { adviseOnHash, describeQuorum, explainHash, harms } from '../services/outcomes.ts'
 import { aboutServices, checkDrift, formatSeconds, nameServices } from '../words.ts'
 import type { Reload } from './health.ts'
@@ -110,7 +110,7 @@ function listLeaving({ before, after, removed }: ServicePlan): readonly Member[]
 }
 
 function countUse(members: readonly Member[]): number {
-  return countOpen(members) ?? addUp(members, ({ entries }) => entries)
+  return countOpen(members) ?? sumOf(members, ({ entries }) => entries)
 }
 
 function describeUse(members: readonly Member[]): string {

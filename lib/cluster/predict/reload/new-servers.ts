@@ -4,6 +4,7 @@ import { portsOf } from '../../../checks/lvs-realserver/expected/targets.ts'
 import type { ServicePort } from '../../../checks/lvs-realserver/option-types.ts'
 import { familyOf, isOfLoopback } from '../../../core/address.ts'
 import { type Endpoint, parseEndpoint } from '../../../core/endpoint.ts'
+import { unique } from '../../../core/lists.ts'
 import type { Service } from '../../../core/service.ts'
 import { isInSubnet } from '../../../core/subnet.ts'
 import type { Tunnel } from '../../../core/tunnel.ts'
@@ -150,7 +151,7 @@ function guessVips(key: string, model: DescribedModel): string[] {
     .flatMap(({ family, address }) => (family === familyOfMark(key) ? address : []))
   const taken = new Set([...poolsOf({ model }).values()].map(({ vip }) => vip))
   const free: string[] = all.filter(vip => !taken.has(vip))
-  return [...new Set(free.length > 0 ? free : all)]
+  return unique(free.length > 0 ? free : all)
 }
 
 /** Without a VIP in their network, real servers use an own address of the active director. */
@@ -158,7 +159,7 @@ function listGateways(key: string, server: string, model: DescribedModel, cluste
   const family: 4 | 6 = familyOf(server)
   const own: string[] = cluster.directors.filter(({ isActive }) => isActive).flatMap(listAddresses)
   const near: string[] = own.filter(each => isInSubnet(each, server, usualPrefix[family]))
-  return [...new Set(gatewaysOf(model).get(key) ?? near)]
+  return unique(gatewaysOf(model).get(key) ?? near)
 }
 
 function listAddresses({ addresses, description }: Pending['source']): string[] {

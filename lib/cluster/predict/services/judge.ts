@@ -1,5 +1,6 @@
 import { ipvs } from '../../../balancers/ipvs/balancer.ts'
 import { elsewhere, fix } from '../../../core/action.ts'
+import { unique } from '../../../core/lists.ts'
 import { joinWords, plural, withVerb } from '../../../core/text.ts'
 import type { OutcomeReason, ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Cluster } from '../../model/cluster.ts'
@@ -99,7 +100,7 @@ export function listLacking({ before, after, was }: ServiceCourse): string[] {
 export function judgeFewer(group: Group, cluster: Cluster): Concern {
   const [{ director, from, pool }] = group
   const { noun } = findTreePool(cluster, group[0])?.balancer ?? ipvs
-  const lacking = [...new Set(group.flatMap(listLacking))]
+  const lacking = unique(group.flatMap(listLacking))
   const names = nameServers(cluster, lacking)
   return {
     rule: 'fewer-servers-would-remain',

@@ -11,6 +11,7 @@ import {
   type Server,
 } from '../../../balancers/tree.ts'
 import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
+import { namesOf } from '../../../core/lists.ts'
 import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Placed } from '../../../simulation/ipvs/holders.ts'
 import { loseServer } from '../../../simulation/ipvs/lose-server.ts'
@@ -78,10 +79,9 @@ function playPool(
   cluster: Cluster,
 ): ServiceCourse[] {
   if (active.length + unseen.length === 0) return []
-  const listNames = (servers: readonly Server[]): string[] => servers.map(({ name }) => name)
-  const before: string[] = listNames(listServing(pool))
-  const after: string[] = listNames(listServing(pool, isGone))
-  const wrong: string[] = listNames(
+  const before: string[] = namesOf(listServing(pool))
+  const after: string[] = namesOf(listServing(pool, isGone))
+  const wrong: string[] = namesOf(
     listChosen(pool, isGone).filter(each => isGone(each) && each.alive !== 'no'),
   )
   const was = hasServer(pool) === 'no' ? 'no server' : 'served'

@@ -2,6 +2,7 @@
 
 import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
 import type { About } from '../../../core/finding.ts'
+import { sumOf } from '../../../core/lists.ts'
 import { count, plural } from '../../../core/text.ts'
 import type { Loss, ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Cluster } from '../../model/cluster.ts'
@@ -9,7 +10,7 @@ import type { Service } from '../../model/parts.ts'
 import type { Concern } from '../../model/problem.ts'
 import { blame, findBrokenSync } from '../broken.ts'
 import { findSimulated, type Move } from '../moves.ts'
-import { addUp, countBroken, type Prediction } from '../prediction.ts'
+import { countBroken, type Prediction } from '../prediction.ts'
 import { aboutServices, cannotPredict, describeBroken, joinServices, setOnDirectors } from '../words.ts'
 import { judgeGroups } from './outcomes.ts'
 import { listPrograms } from './places.ts'
@@ -38,7 +39,7 @@ export function judgeLosses(
   const keyOf = ({ loss, from }: ServiceCourse) => loss && `${loss} ${from}`
   const concerns = judgeGroups(moved, keyOf, group => {
     const [{ director, from = '', loss = 'no sync' }] = group
-    const broken = addUp(group, each => each.broken)
+    const broken = sumOf(group, each => each.broken ?? 0)
     if (loss !== 'sync fails' && !(isPlanned && broken > 0)) return undefined
     const problem = loss === 'sync fails' ? findBrokenSync(cluster, [director, from]) : undefined
     const [because, ...actions] = describeLoss(loss, from, director, cluster)
@@ -124,7 +125,7 @@ export function reportUncounted(because: string, about: About, ...actions: reado
 /** A busy cluster always has some, so waiting would not help. */
 function adviseYoung(courses: readonly ServiceCourse[]): Concern[] {
   const own = courses.filter(({ young, loss }) => young !== undefined && loss !== 'sync fails')
-  const young = addUp(own, each => each.young)
+  const young = sumOf(own, each => each.young ?? 0)
   return own.slice(0, 1).map(({ director }) => ({
     rule: 'connections-may-break',
     state: 'OK',
@@ -173,7 +174,7 @@ function judgePrograms(leaving: Leaving, cluster: Cluster, isPlanned: boolean): 
   if (uncounted.length > 0)
     return { concerns: [], notes: [`all open connections to ${joinServices(uncounted)} break`] }
   const used = cut.filter(({ connections }) => connections !== 0)
-  const broken = addUp(used, ({ connections }) => connections)
+  const broken = sumOf(used, ({ connections = 0 }) => connections)
   if (!isPlanned || broken === 0) return { broken, concerns: [], notes: [] }
   const because: string = `a program on ${used[0]?.host} serves ${joinServices(used)}, and no other director can continue its connections`
   const concern: Concern = { ...reportCut(used, describeBroken(broken), because), values: { broken } }

@@ -4,6 +4,7 @@ import { ipvs } from '../../../balancers/ipvs/balancer.ts'
 import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
 import { type About, joinAbout } from '../../../core/finding.ts'
 import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
+import { unique } from '../../../core/lists.ts'
 import { joinWords, plural } from '../../../core/text.ts'
 import { findScheduler } from '../../../parsers/ipvs/schedulers.ts'
 import type { OutcomeReason, ServiceCourse } from '../../../simulation/ipvs/course.ts'
@@ -164,7 +165,7 @@ function isOnlyServer(course: ServiceCourse, cluster: Cluster, server: string | 
 
 function describeUntestable(group: Group, noun: string): Words {
   const [{ cause }] = group
-  const keys: string[] = [...new Set(group.map(({ key }) => `"${toSiteKey(key)}"`))]
+  const keys: string[] = unique(group.map(({ key }) => `"${toSiteKey(key)}"`))
   const test: string = `Test that once. If it works, write into the site file: failover-tested: [${keys.slice(0, 4).join(', ')}]`
   const steps: Partial<Record<OutcomeReason, Action>> = {
     'pool unseen': look('See why', 'lvs-checks status'),

@@ -1,3 +1,4 @@
+import { unique } from '../../../core/lists.ts'
 import { type Placed, placeServers } from '../../../simulation/ipvs/holders.ts'
 import { poolsOf, type SimulatedPool } from '../../../simulation/ipvs/pool.ts'
 import { translateKey } from '../../../simulation/ipvs/twins.ts'
@@ -18,7 +19,7 @@ export function listPlaces(cluster: Cluster, { addresses }: Pick<NamedHost, 'add
   const all = knownPlaces.getOrInsertComputed(cluster.situation, each =>
     placeServers(each, findLeaders(cluster)),
   )
-  return [...new Set(addresses.flatMap(address => all.get(address) ?? []))]
+  return unique(addresses.flatMap(address => all.get(address) ?? []))
 }
 
 /** The real server that a director is too. It has a host of its own if the site file does not know that. */
@@ -62,7 +63,7 @@ export function nameServers({ directors, realServers }: Cluster, addresses: read
         [...directors, ...realServers].flatMap(host => host.addresses.map(address => [address, host.name])),
       ),
   )
-  return [...new Set(addresses.map(address => names.get(address) ?? address))]
+  return unique(addresses.map(address => names.get(address) ?? address))
 }
 
 /** The services that a program on the directors offers at these VIPs. */

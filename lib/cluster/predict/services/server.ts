@@ -3,6 +3,7 @@
 import { elsewhere, fix, look } from '../../../core/action.ts'
 import type { Gap } from '../../../core/gap.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
+import { unique } from '../../../core/lists.ts'
 import { count, joinWords } from '../../../core/text.ts'
 import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Placed } from '../../../simulation/ipvs/holders.ts'
@@ -11,7 +12,7 @@ import type { Cluster } from '../../model/cluster.ts'
 import type { Concern } from '../../model/problem.ts'
 import { doubtRemoval, judgeRemoval } from '../other-servers.ts'
 import { countBroken, makePrediction, type Prediction, type Question } from '../prediction.ts'
-import { judgeSuccessors, listUnseenSuccessors } from '../replicas.ts'
+import { judgeSuccessors } from '../replicas.ts'
 import { aboutServices, checkDrift, formatSeconds, makeGap, nameServices, setOnDirectors } from '../words.ts'
 import { findTreePool, listActivePlaces, loseSubject } from './lose.ts'
 import { reportUncounted } from './losses.ts'
@@ -34,6 +35,7 @@ export function predictServerFailure(cluster: Cluster, host: Subject): Predictio
   const services: ServiceCourse[] = loseSubject(cluster, host)
   const question: Question = { kind: 'fail', host: host.name }
   const { concerns: ofOthers, unseen } = judgeRemoval(cluster, host)
+  const ofReplicas = judgeSuccessors(services, host, cluster)
   return makePrediction(question, {
     outcome:
       services.length === 0 && ofOthers.length > 0
@@ -42,13 +44,13 @@ export function predictServerFailure(cluster: Cluster, host: Subject): Predictio
     concerns: [
       ...ofOthers,
       ...judgeOutcomes(cluster, services, host.name),
-      ...judgeSuccessors(services, host, cluster),
+      ...ofReplicas.concerns,
       ...judgeFlows(services, host.name),
       ...judgeTables(cluster, first),
     ],
     services,
     broken: cluster.isFilesOnly || ofOthers.length > 0 ? undefined : countBroken(services),
-    unseen: [...unseen, ...listAbridged(first), ...listUnseenSuccessors(services, host, cluster)],
+    unseen: [...unseen, ...listAbridged(first), ...ofReplicas.unseen],
   })
 }
 
@@ -130,7 +132,7 @@ function describeLoss(courses: readonly ServiceCourse[], subject: Subject, clust
   const changed = named.filter(losesServer)
   if (changed[0] === undefined) return describeRemoval(simulated, subject) + describeMeantime(simulated)
   const { name = 'the proxy', noun = 'server' } = findTreePool(cluster, changed[0])?.balancer ?? {}
-  const left: string[] = [...new Set(changed.flatMap(({ after }) => after))]
+  const left: string[] = unique(changed.flatMap(({ after }) => after))
   const seconds: number = findLongestNotice(changed)
   const time: string = Number.isFinite(seconds) ? ` within ${formatSeconds(seconds)}` : ''
   const text: string =

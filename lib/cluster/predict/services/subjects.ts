@@ -1,4 +1,5 @@
 /** What can die or be stopped below the directors, and the pools that have it. */
+
 import {
   listPoolNames,
   nameWebsites,
@@ -8,6 +9,7 @@ import {
   type Website,
 } from '../../../balancers/tree.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
+import { namesOf, unique } from '../../../core/lists.ts'
 import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import { indexHolders } from '../../../simulation/ipvs/holders.ts'
 import type { Situation } from '../../../simulation/situation.ts'
@@ -61,9 +63,9 @@ export function listSubjects(cluster: Cluster): Subject[] {
   const known = new Set<string | undefined>([...directors, ...realServers].map(({ name }) => name))
   const servers = listProxyTrees(cluster).flatMap(({ pools }) => pools.flatMap(each => each.servers))
   const shared = [...Map.groupBy(servers, ({ host }) => host)].flatMap(([host = '', same]) =>
-    new Set(same.map(({ name }) => name)).size > 1 ? host : [],
+    new Set(namesOf(same)).size > 1 ? host : [],
   )
-  const others = new Set([...servers.map(({ name }) => name), ...shared]).difference(known)
+  const others = new Set([...namesOf(servers), ...shared]).difference(known)
   return [...realServers, ...[...others].map(name => ({ name, addresses: [] }))]
 }
 
@@ -97,9 +99,7 @@ export function listMemberships(
   const entries = indexEntries(cluster)
   const { alive } = knownHolders.getOrInsertComputed(cluster.situation, indexHolders)
   const isRunning = (director: string): boolean => alive.some(({ name }) => name === director)
-  const all = [...new Set([subject.name, subject.host ?? subject.name])].flatMap(
-    name => entries.get(name) ?? [],
-  )
+  const all = unique([subject.name, subject.host ?? subject.name]).flatMap(name => entries.get(name) ?? [])
   const isOwn = isPartOf(subject)
   return groupAlike(all.filter(isSelected), ({ pool }) => pool).flatMap(
     ([{ tree, pool }]): Membership | [] => {

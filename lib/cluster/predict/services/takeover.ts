@@ -2,6 +2,7 @@
 
 import { hasServer, isUsable, listServing, type Pool, type Tree } from '../../../balancers/tree.ts'
 import { elsewhere, fix } from '../../../core/action.ts'
+import { namesOf, unique } from '../../../core/lists.ts'
 import { joinWords, plural, withVerb } from '../../../core/text.ts'
 import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Cluster } from '../../model/cluster.ts'
@@ -50,7 +51,7 @@ function compareTrees(
   const next = new Map(
     branches.find(each => each.director === director)?.pools.map(each => [each.name, each]),
   )
-  const listNames = (pool: Pool): string[] => listServing(pool).map(({ name }) => name)
+  const listNames = (pool: Pool): string[] => namesOf(listServing(pool))
   const smaller = now.pools.flatMap((pool): ServiceCourse | [] => {
     const there: Pool | undefined = next.get(pool.name)
     // A server whose state is unknown may not serve now either.
@@ -70,7 +71,7 @@ function compareTrees(
 
 function reportMissing(group: Group): Concern {
   const [{ director, from }] = group
-  const websites: string[] = [...new Set(group.flatMap(each => each.websites ?? []))]
+  const websites: string[] = unique(group.flatMap(each => each.websites ?? []))
   const these: string = plural(websites.length, 'this website', 'these websites')
   return {
     rule: 'service-would-be-missing',

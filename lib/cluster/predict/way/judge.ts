@@ -1,5 +1,6 @@
 import { type Action, elsewhere, fix, orElse } from '../../../core/action.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
+import { unique } from '../../../core/lists.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { nameService } from '../../model/names.ts'
@@ -24,13 +25,10 @@ export function judgeWays(cluster: Cluster, aftermath: Aftermath): Concern[] {
   const own = alike.map((same): Concern => {
     const [{ hop, is, reason }] = same
     const { id, host, because, location, isByDesign, isOfVip, isUntestable } = reason
-    const vips = [...new Set(same.flatMap(({ vip }) => vip ?? []))]
+    const vips = unique(same.flatMap(({ vip }) => vip ?? []))
     const services = same.flatMap(({ service }) => service ?? [])
-    const listNames = (name: typeof nameService): string[] => [
-      ...new Set(
-        same.flatMap(({ service, vip }) => (service && !(isOfVip && vip) ? name(service) : (vip ?? []))),
-      ),
-    ]
+    const listNames = (name: typeof nameService): string[] =>
+      unique(same.flatMap(({ service, vip }) => (service && !(isOfVip && vip) ? name(service) : (vip ?? []))))
     const keys: string[] = listNames(({ key }) => toSiteKey(key))
     const steps: readonly Action[] = isUntestable ? addVouching(reason, keys, vips) : reason.actions
     return {

@@ -9,10 +9,10 @@ import {
   type Pool,
   type Seen,
 } from '../../../balancers/tree.ts'
+import { sumOf, uniqueBy } from '../../../core/lists.ts'
 import type { Labels } from '../../../core/prometheus.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Branch } from '../../model/parts.ts'
-import { addUp } from '../../predict/prediction.ts'
 import { indexRates, type RatesOfParts } from '../rates.ts'
 import { type ClusterSample, listKnown, listRateSamples } from './families.ts'
 
@@ -26,7 +26,7 @@ export function listTreeSamples(cluster: Cluster): ClusterSample[] {
   const rates: RatesOfParts = indexRates(cluster)
   const all = services.flatMap(({ key, branches }) => branches.map(branch => ({ ...branch, service: key })))
   const pools: Pool[] = all.flatMap(each => each.pools)
-  const hasServers: boolean = addUp(pools, ({ servers }) => servers.length) <= mostParts
+  const hasServers: boolean = sumOf(pools, ({ servers }) => servers.length) <= mostParts
   return all.flatMap(branch => {
     if (pools.length > mostParts && !branch.isActive) return []
     const labels: Labels = { host: branch.director, service: branch.service }
@@ -74,7 +74,7 @@ function listPoolSamples(
   })
   // A sorry server may have the address of a real server.
   const servers = hasServers
-    ? [...new Map(pool.servers.toReversed().map(each => [`${each.name} ${each.address}`, each])).values()]
+    ? uniqueBy(pool.servers.toReversed(), each => `${each.name} ${each.address}`)
     : []
   return [
     ...ofPool,

@@ -1,6 +1,7 @@
 /** The causes about which the pager notifies, each with the levels of its keys. */
 
 import { type About, aboutAll, type Finding } from '../../../core/finding.ts'
+import { orderBy } from '../../../core/lists.ts'
 import type { RuleId } from '../../../core/rule.ts'
 import type { KnownValues } from '../../../core/values.ts'
 import { forReaders } from '../../../core/values.ts'
@@ -65,6 +66,11 @@ export function rank<Item>(all: Iterable<readonly [Item, Levels]>, notified: Lev
     )
     return { item, levels, worst, isNew }
   })
-  rated.sort((one, other) => other.worst - one.worst || Number(other.isNew) - Number(one.isNew))
+  rated.sort(
+    orderBy(
+      each => -each.worst,
+      each => !each.isNew,
+    ),
+  )
   return new Map(rated.map(({ item, levels }) => [item, levels]))
 }

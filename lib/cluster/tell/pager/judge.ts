@@ -2,6 +2,7 @@ import { type Action, look } from '../../../core/action.ts'
 import { type Finding, state } from '../../../core/finding.ts'
 import { isContinuation } from '../../../core/fold.ts'
 import type { NonEmpty } from '../../../core/group-alike.ts'
+import { unique } from '../../../core/lists.ts'
 import { spell } from '../../../core/phrase.ts'
 import type { State } from '../../../core/state.ts'
 import { count, upperFirst } from '../../../core/text.ts'
@@ -234,5 +235,5 @@ function listOwnSteps({ steps }: CauseWords, { status }: Writer): readonly NextS
 }
 
 function listHints(steps: readonly NextStep[], { status }: Writer): Action[] {
-  return [...new Set(steps.map(({ action }) => writeStep(action, status)))].map(each => look(each))
+  return unique(steps.map(({ action }) => writeStep(action, status))).map(each => look(each))
 }

@@ -1,3 +1,4 @@
+import { unique } from '../../../core/lists.ts'
 import type { State } from '../../../core/state.ts'
 import { joinLevels, type Levels, weigh } from '../../wire/levels.ts'
 import { alarmCount, type Memory, type Previous } from '../../wire/memory.ts'
@@ -47,7 +48,7 @@ export function findNews(
   const told = keepWorse(followed.told.map(each => relax(each, lasting, isHidden)))
   const all = joinLevels(told)
   const left = [...joinLevels(known).keys()].filter(key => !all.has(key))
-  const ended = [...new Set([...(memory?.ended ?? []), ...left])].filter(key => !levels.has(key))
+  const ended = unique([...(memory?.ended ?? []), ...left]).filter(key => !levels.has(key))
 
   const numbered = [...told.keys()].slice(1)
   const isBusy = (at: number) => told[at]?.size !== 0

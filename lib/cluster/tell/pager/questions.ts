@@ -1,5 +1,6 @@
 import { mentionGaps } from '../../../core/gap.ts'
 import type { NonEmpty } from '../../../core/group-alike.ts'
+import { unique } from '../../../core/lists.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Fault, Harm, Target } from '../../model/fault.ts'
@@ -69,7 +70,7 @@ export function askAboutClients(summary: Summary): PagerAnswer {
         ...listHiddenTraffic(cluster).map(({ subject }) => subject),
       ]),
     describeEnd(keys, who) {
-      const parts = [...new Set(keys.flatMap(key => key.split(forPart)[1] ?? []))]
+      const parts = unique(keys.flatMap(key => key.split(forPart)[1] ?? []))
       const back = keys.flatMap(key => targets.get(key.replace(forAll, '')) ?? [])
       const names: string = parts.length > 0 ? joinWords(parts, 2) : back.length > 0 ? listTargets(back) : ''
       return names === ''

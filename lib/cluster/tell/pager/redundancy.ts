@@ -2,6 +2,7 @@
 
 import { type Action, look } from '../../../core/action.ts'
 import { describeAge } from '../../../core/days.ts'
+import { unique } from '../../../core/lists.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
 import { overload } from '../../../probe/overload.ts'
 import { isAftermath } from '../../diagnose/aftermath.ts'
@@ -106,7 +107,7 @@ export function askAboutRedundancy(summary: Summary, notified: Levels): PagerAns
     isUnrelated: cause => named.size > 0 && !named.has(cause),
     allClear: describeClear() + unchecked,
     describeEnd(keys, who) {
-      const hosts = [...new Set(keys.map(hostOfFault).filter(Boolean))]
+      const hosts = unique(keys.map(hostOfFault).filter(Boolean))
       const excused = hosts.filter(host => planned.includes(host))
       const start: string = isServed ? `${who}. ` : ''
       if (excused.length > 0)

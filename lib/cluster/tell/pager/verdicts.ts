@@ -2,6 +2,7 @@
 
 import { hasServer } from '../../../balancers/tree.ts'
 import { joinAbout } from '../../../core/finding.ts'
+import { sumOf, unique } from '../../../core/lists.ts'
 import type { State } from '../../../core/state.ts'
 import { count, withVerb } from '../../../core/text.ts'
 import { type Cluster, hasConfiguration } from '../../model/cluster.ts'
@@ -13,7 +14,6 @@ import { listAsked } from '../../model/services.ts'
 import { listMissingWebsites } from '../../model/trees.ts'
 import { type Claim, findClaim } from '../../model/weigh/claim.ts'
 import type { Forecast } from '../../predict/outlook/forecasts.ts'
-import { addUp } from '../../predict/prediction.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import type { Summary } from '../summary.ts'
 import { isMeasured } from '../words/clients.ts'
@@ -54,7 +54,7 @@ export function findVerdicts(summary: Summary, forecasts: readonly Forecast[] = 
   return {
     clients,
     reserve: judgeReserve(aboutReserve, clients, summary, forecasts),
-    causes: [...new Set([...summary.causes, ...weaknesses])],
+    causes: unique([...summary.causes, ...weaknesses]),
   }
 }
 
@@ -135,7 +135,7 @@ function judgeReserve(
     return say('Reserve is not tested', answer.allClear)
   if ((outlook === undefined || outlook.isChanging) && hasConfiguration(cluster))
     return say('Reserve is not tested', `${answer.allClear}, but a director is changing`)
-  const harmful = addUp(forecasts, each => (each.state === 'CRITICAL' ? each.failures : 0))
+  const harmful = sumOf(forecasts, each => (each.state === 'CRITICAL' ? each.failures : 0))
   const rest =
     harmful === 0
       ? answer.allClear

@@ -1,6 +1,8 @@
 /** A mail and `status` have room for only a few lines. This file decides which. `-v` and JSON have them all. */
 
 import { isAside, splitSentences } from '../../../core/fold.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
+import { unique } from '../../../core/lists.ts'
 
 /**
  * The kinds of lines, the most important first. Each entry admits one more line of its kind, so that three changes cannot
@@ -84,12 +86,10 @@ export function listTexts(lines: readonly Line[]): string[] {
 /** Keeps the most important lines, each text once and in the given order. */
 export function fitLines(lines: readonly Line[], maxLines: number): Line[] {
   const candidates: Line[] = lines.filter(({ kind }) => kind !== 'detail')
-  const unique: Line[] = [...Map.groupBy(candidates, ({ text }) => text).values()].flatMap(
-    ([first]) => first ?? [],
-  )
-  const queues = Map.groupBy(unique, ({ kind }) => kind)
+  const distinct: Line[] = groupAlike(candidates, ({ text }) => text).map(([first]) => first)
+  const queues = Map.groupBy(distinct, ({ kind }) => kind)
   const ranked: Line[] = priorities.flatMap(kind => queues.get(kind)?.shift() ?? [])
-  const needed: Line[] = [...ranked.slice(0, 1), ...unique.filter(({ isForStep }) => isForStep)]
-  const kept = new Set([...new Set([...needed, ...ranked, ...unique])].slice(0, maxLines))
-  return unique.filter(each => kept.has(each))
+  const needed: Line[] = [...ranked.slice(0, 1), ...distinct.filter(({ isForStep }) => isForStep)]
+  const kept = new Set(unique([...needed, ...ranked, ...distinct]).slice(0, maxLines))
+  return distinct.filter(each => kept.has(each))
 }

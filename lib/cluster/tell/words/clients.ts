@@ -1,5 +1,6 @@
 import { joinAbout } from '../../../core/finding.ts'
 import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
+import { orderBy, unique } from '../../../core/lists.ts'
 import { spell } from '../../../core/phrase.ts'
 import type { Trait } from '../../../core/rule.ts'
 import { shortenKey } from '../../../core/service.ts'
@@ -32,14 +33,17 @@ export interface Who {
 /** What clients get, in one sentence for each kind of harm. The worst comes first. */
 export function describeHarms(harms: readonly Harm[]): Who[] {
   const ranked = harms.toSorted(
-    (one, other) => severity(one.state) - severity(other.state) || Number(other.isSeen) - Number(one.isSeen),
+    orderBy(
+      each => severity(each.state),
+      each => !each.isSeen,
+    ),
   )
   const identify = (harm: Harm) =>
     isTotalAndShared(harm) ? harm.allWebsites : `${describeEffect(harm)} ${harm.part === undefined}`
   return groupAlike(ranked, identify).map(own => {
     const isPlain: boolean = own.every(each => !each.part && describeEffect(each) === describeEffect(own[0]))
     if (own.length > 1 && isTotalAndShared(own[0]) && !isPlain) return describeSharedHarms(own)
-    const targets: Target[] = [...new Set(own.map(({ target }) => target))]
+    const targets: Target[] = unique(own.map(({ target }) => target))
     const effect: string = describeEffect(own[0])
     const { websites = [], pools = [] } = joinAbout(own.map(({ part }) => part))
     const { state, problem } = own[0]
@@ -85,9 +89,9 @@ function describeSharedHarms(harms: NonEmpty<Harm>): Who {
   const isAll: boolean = allWebsites.size > 0 && allWebsites.isSubsetOf(names)
   // All websites stand for their service.
   const covered = new Set(harms.flatMap(({ part, target }) => (isAll && part?.websites ? target : [])))
-  const targets: Target[] = [
-    ...new Set(harms.flatMap(({ part, target }) => (part || covered.has(target) ? [] : target))),
-  ]
+  const targets: Target[] = unique(
+    harms.flatMap(({ part, target }) => (part || covered.has(target) ? [] : target)),
+  )
   const isPathOfOther = (name: string): boolean =>
     name.includes('/') && names.has(name.split('/', 1)[0] ?? '')
   const parts: string[] = [...names].filter(each => !isPathOfOther(each))
@@ -134,20 +138,20 @@ function describeEffect({ problem, isSeen, part }: Harm): string {
 
 /** `192.0.2.10:80 and :443`, `7 services on 192.0.2.10` */
 export function listTargets(targets: readonly Target[]): string {
-  const unique = [...new Set(targets)]
-  const byVip = Map.groupBy(unique, each => (typeof each === 'string' ? each : (each.vip ?? each.key)))
+  const distinct = unique(targets)
+  const byVip = Map.groupBy(distinct, each => (typeof each === 'string' ? each : (each.vip ?? each.key)))
   const names = [...byVip.values()].flatMap(own => own.map((each, at) => nameTarget(each, at > 0)))
   const vips = [...byVip.keys()]
-  const noun = nounOf(unique)
+  const noun = nounOf(distinct)
   const choices = [
     joinWords(names, names.length),
-    ...(vips.length < unique.length
-      ? [`${count(unique.length, noun)} on ${joinWords(vips, vips.length)}`]
+    ...(vips.length < distinct.length
+      ? [`${count(distinct.length, noun)} on ${joinWords(vips, vips.length)}`]
       : []),
   ]
   return (
-    choices.find(({ length }) => length <= longestList || unique.length === 1) ??
-    `${names[0]} and ${count(unique.length - 1, `more ${noun}`)}`
+    choices.find(({ length }) => length <= longestList || distinct.length === 1) ??
+    `${names[0]} and ${count(distinct.length - 1, `more ${noun}`)}`
   )
 }
 
@@ -192,9 +196,7 @@ export function claimsOwnRequests(cluster: Cluster): boolean {
 
 /** For the harm that does not notify yet. */
 export function describeBrief({ brief = [] }: Cluster): string | undefined {
-  const [first] = brief.toSorted(
-    (one, other) => Number(other.place === 'service') - Number(one.place === 'service'),
-  )
+  const [first] = brief.toSorted(orderBy(each => each.place !== 'service'))
   return first && `${beginSentence(spell(first.text))}, but that only notifies if it lasts`
 }
 

@@ -1,5 +1,6 @@
 import { splitSentences } from '../../../core/fold.ts'
 import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
+import { unique } from '../../../core/lists.ts'
 import type { RuleId } from '../../../core/rule.ts'
 import { joinWords, plural, shorten, withVerb } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
@@ -119,7 +120,7 @@ export function summarizeConsequences(problems: readonly Problem[], cluster: Clu
 }
 
 function servicesOf(problems: readonly Problem[]): VirtualService[] {
-  return [...new Set(problems.flatMap(({ services = [] }) => [...services]))]
+  return unique(problems.flatMap(({ services = [] }) => [...services]))
 }
 
 function listServices(problems: readonly Problem[]): string {
@@ -137,7 +138,7 @@ function sayOf(names: readonly string[], one: string, several: string): string {
 }
 
 function listServers(problems: readonly Problem[]): string[] {
-  return [...new Set(problems.flatMap(({ servers = [] }) => [...servers]))]
+  return unique(problems.flatMap(({ servers = [] }) => [...servers]))
 }
 
 function listHosts(problems: readonly Problem[]): string {
@@ -145,7 +146,7 @@ function listHosts(problems: readonly Problem[]): string {
 }
 
 function listVips(problems: readonly Problem[]): string {
-  const vips = [...new Set(problems.flatMap(({ vips = [] }) => [...vips]))]
+  const vips = unique(problems.flatMap(({ vips = [] }) => [...vips]))
   if (vips.length === 0) return 'several VIPs'
   return vips.length > 2 ? `${vips.length} VIPs` : joinWords(vips)
 }

@@ -4,6 +4,7 @@ import { spellHint } from '../../../core/action.ts'
 import { describeAge } from '../../../core/days.ts'
 import { type Gap, gapLimit, mentionGaps } from '../../../core/gap.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
+import { namesOf, unique } from '../../../core/lists.ts'
 import { count, joinWords, plural } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { listReplicaGaps } from '../../model/evaluate/replicas.ts'
@@ -16,7 +17,7 @@ import type { Origin } from '../../wire/look.ts'
 function listUnchecked(cluster: Cluster): Gap[] {
   const { gaps, isOneHost, services } = cluster
   const ofChecks: Gap[] = groupAlike(gaps, ({ subject }) => subject).map(same => {
-    const hosts = isOneHost ? '' : ` for ${joinWords([...new Set(same.map(({ host }) => host))], 3)}`
+    const hosts = isOneHost ? '' : ` for ${joinWords(unique(same.map(({ host }) => host)), 3)}`
     return { ...same[0], subject: same[0].subject + hosts }
   })
   return [
@@ -64,7 +65,7 @@ export function listHiddenTraffic({ services, evidence }: Cluster): Gap[] {
   const failures = services
     .flatMap(({ key }) => evidence.ofService(key))
     .flatMap(({ reason, failure }) => (reason === 'source failed' && failure?.hidesRequests ? failure : []))
-  return groupAlike([...new Set(failures)], each => `${each.name} ${each.reason}`).map(same => {
+  return groupAlike(unique(failures), each => `${each.name} ${each.reason}`).map(same => {
     const [{ name, reason = '', actions = [] }] = same
     const hosts: string[] = same.map(({ host }) => host)
     return { subject: `${name} on ${joinWords(hosts, 3)}`, reason, actions }
@@ -74,7 +75,7 @@ export function listHiddenTraffic({ services, evidence }: Cluster): Gap[] {
 function describeUnreadFilters({ directors, realServers }: Cluster): string[] {
   const unread = [...directors, ...realServers].filter(({ filterGrant }) => filterGrant !== undefined)
   return [...Map.groupBy(unread, ({ filterGrant }) => filterGrant)].slice(0, 3).map(([command, same]) => {
-    const hosts: string = joinWords([...new Set(same.map(({ name }) => name))])
+    const hosts: string = joinWords(unique(namesOf(same)))
     return `the packet filter of ${hosts} was not checked${command ? `. Run there as root: ${command}` : ''}`
   })
 }
@@ -108,7 +109,7 @@ export function describeOrigins(origins: readonly Origin[]): string[] {
   const own = origins.flatMap(origin => describeOrigin(origin) ?? [])
   if (origins[0]?.isAlone)
     return [...own, 'only one director is known: name the others too, so that they are checked']
-  const strangers = [...new Set(origins.flatMap(each => each.strangers ?? []))]
+  const strangers = unique(origins.flatMap(each => each.strangers ?? []))
   const peers = `${plural(strangers.length, 'peer', 'peers')} ${joinWords(strangers)}`
   return strangers.length === 0 ? own : [...own, `no known director has the unicast ${peers}`]
 }

@@ -1,4 +1,5 @@
 import { isUsable } from '../../../balancers/tree.ts'
+import { namesOf, unique } from '../../../core/lists.ts'
 import { spell } from '../../../core/phrase.ts'
 import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
@@ -19,7 +20,7 @@ export function describeHealthy(cluster: Cluster): string {
 
 /** For `--configuration`. */
 function describeAgreement({ directors, vips, services }: Cluster): string {
-  const names = joinWords(directors.map(({ name }) => name))
+  const names = joinWords(namesOf(directors))
   const content = `${count(vips.length, 'VIP')} and ${count(services.length, 'service')}`
   return directors.every(({ isCompared }) => isCompared)
     ? `${names} fit together, with ${content}`
@@ -102,5 +103,5 @@ export function describeShares({ directors, services, planned, index }: Cluster)
         index.nameOf(address) === address ? text : `${index.nameOf(address)} at ${text}`,
       ),
     )
-  return [...new Set(texts)].toSorted().slice(0, mostRemarks)
+  return unique(texts).toSorted().slice(0, mostRemarks)
 }

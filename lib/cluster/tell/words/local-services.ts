@@ -2,6 +2,7 @@
 
 import { isUntested, type Readiness } from '../../../checks/lvs-realserver/on-director/readiness.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
+import { namesOf, unique } from '../../../core/lists.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { joinWords, plural, shorten, withVerb } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
@@ -74,7 +75,7 @@ export function describeUntested(cluster: Cluster): Line[] {
   return [
     // describeReservation() names these hosts, and nobody can act on the reasons.
     ...untested.map((same): Line => {
-      const keys = joinWords([...new Set(same.map(({ key }) => shortenKey(key)))], 3)
+      const keys = joinWords(unique(same.map(({ key }) => shortenKey(key))), 3)
       return {
         kind: 'detail',
         text: `${same[0].host} was not tested for ${keys}: ${reasons[same[0].socket]}`,
@@ -82,7 +83,7 @@ export function describeUntested(cluster: Cluster): Line[] {
     }),
     ...[...unasked].flatMap(([reason, same]) => {
       if (reason === undefined) return []
-      const hosts = same.map(({ name }) => name)
+      const hosts = namesOf(same)
       const agents = `the ${plural(hosts.length, 'agent', 'agents')} of ${joinWords(hosts, 3)}`
       return makeLines('gap', [
         `${agents} did not check the local services (${shorten(reason, 120)}). Update the package there. With NRPE, also copy the new file from lvs-checks objects nrpe`,

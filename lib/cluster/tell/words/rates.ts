@@ -1,7 +1,9 @@
 /** The present traffic in words. */
+
 import { describeWait, describeWindow } from '../../../balancers/traffic/words.ts'
 import type { Pool } from '../../../balancers/tree.ts'
 import { formatCount } from '../../../core/limits.ts'
+import { orderBy, unique } from '../../../core/lists.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { count, plural } from '../../../core/text.ts'
 import type { OwnTree, Parts } from '../../model/parts.ts'
@@ -37,7 +39,7 @@ export function abbreviateRates(rates: Rates | undefined): string[] {
   const [rate, failures, wait] = [formatRate, formatFailures, formatWait].map(format => format(rates))
   const shared: string | undefined = rate && rates.sharedBy ? `${rate} for ${rates.sharedBy} services` : rate
   const forms = [[shared, failures, wait], [rate, failures, wait], [failures, wait], [failures]]
-  return [...new Set(forms.map(parts => parts.filter(Boolean).join(', ')))].filter(Boolean)
+  return unique(forms.map(parts => parts.filter(Boolean).join(', '))).filter(Boolean)
 }
 
 /** The numbers of each website, pool and server. Pools with failures come first. */
@@ -54,7 +56,7 @@ function describeTree(tree: OwnTree, findSharing: (pool: Pool) => readonly Pool[
     rates === undefined ? [] : [`${title}: ${describeRates(rates)}`]
   const ofPools: string[] = tree.pools
     .map(pool => ({ pool, rates: measureTraffic(pool) }))
-    .toSorted((one, other) => (other.rates?.failed ?? 0) - (one.rates?.failed ?? 0))
+    .toSorted(orderBy(each => -(each.rates?.failed ?? 0)))
     .flatMap(({ pool, rates }) => {
       const sharing: readonly Pool[] = findSharing(pool)
       const other: Pool | undefined = sharing.find(each => each !== pool)

@@ -3,6 +3,7 @@ import { joinClauses } from '../../../checks/lvs-director/log/causes.ts'
 import { describeAge } from '../../../core/days.ts'
 import { splitSentences } from '../../../core/fold.ts'
 import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
+import { namesOf, unique } from '../../../core/lists.ts'
 import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
 import type { Stay } from '../../diagnose/details.ts'
 import type { Cluster } from '../../model/cluster.ts'
@@ -112,7 +113,7 @@ function listAdditions({ rule, values }: Problem, whole: string): string[] {
 /** Only the connections show this fault. */
 function describeSymptom({ cause, alike }: Fault, { findVip }: Cluster): string {
   const { host, values } = cause
-  const servers = [...new Set(alike.flatMap(each => [...(each.servers ?? [])]))]
+  const servers = unique(alike.flatMap(each => [...(each.servers ?? [])]))
   if (servers.length > 0 && values.reason === 'slow')
     return `${withVerb(servers, 'is', 'are', 3)} also slow without the director`
   if (servers.length > 0)
@@ -129,9 +130,7 @@ function describeSymptom({ cause, alike }: Fault, { findVip }: Cluster): string 
         ?.pools.flatMap(each => listServing(each)) ?? []
     // A proxy only passes on the words of a database.
     const failing: string[] =
-      values.namesCause && behind.length === 1
-        ? behind.map(({ name }) => name)
-        : [...new Set([...holders, ...(same ?? [])])]
+      values.namesCause && behind.length === 1 ? namesOf(behind) : unique([...holders, ...(same ?? [])])
     return `${withVerb(failing, 'fails', 'fail', 3)}: ${values.symptom}. ${values.comparison}`
   }
   if (hasTrait(values.reason, 'certificate')) return `${values.symptom}`
@@ -198,7 +197,7 @@ export function describeFullDisks(fault: Fault, cluster: Cluster): string[] {
   const suspects = new Set([cause.host, ...(named.length > 0 ? named : behind)])
   return [...cluster.realServers, ...cluster.directors]
     .flatMap(({ name, fullDisks = [] }) =>
-      suspects.has(name) ? [...new Set(fullDisks)].map(text => `A possible cause: on ${name}, ${text}`) : [],
+      suspects.has(name) ? unique(fullDisks).map(text => `A possible cause: on ${name}, ${text}`) : [],
     )
     .slice(0, 2)
 }
@@ -225,7 +224,7 @@ export function describeVacancy(fault: Fault, cluster: Cluster): string[] {
     .toSorted((one, other) => other.seconds - one.seconds)
     .map(({ name, text, seconds }) => ({ name, text, age: describeAge(seconds) }))
   const events = groupAlike(lasts, ({ text, age }) => `${text} ${age}`).map(
-    same => `${same[0].text} on ${joinWords(same.map(({ name }) => name))} ${same[0].age} ago`,
+    same => `${same[0].text} on ${joinWords(namesOf(same))} ${same[0].age} ago`,
   )
   if (events.length === 0) return []
   const known = directors.flatMap(({ idle }) => idle ?? [])

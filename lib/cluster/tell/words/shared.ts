@@ -5,6 +5,7 @@ import { splitAddress } from '../../../balancers/tree.ts'
 import { type Action, look } from '../../../core/action.ts'
 import { parseAddress } from '../../../core/address.ts'
 import type { NonEmpty } from '../../../core/group-alike.ts'
+import { namesOf } from '../../../core/lists.ts'
 import type { SettingKind } from '../../../core/setting.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
@@ -58,7 +59,7 @@ function describeLoss(
     case 'resolver':
       return [`${cannot} the names of ${count(servers.length, noun)}`, brief]
     default: {
-      const names: string[] = servers.map(each => each.name)
+      const names: string[] = namesOf(servers)
       const [host = '', other] = new Set(servers.map(each => each.host))
       const place: string = other !== undefined || names[0]?.startsWith(host) ? '' : ` on ${host}`
       return [`${cannot} ${plural(names.length, noun, `${noun}s`)} ${joinWords(names, 3)}${place}`, brief]

@@ -1,5 +1,6 @@
 import { type Action, fix, repeatFor } from '../../../core/action.ts'
 import { familyOf } from '../../../core/address.ts'
+import { unique } from '../../../core/lists.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Fault } from '../../model/fault.ts'
@@ -20,7 +21,7 @@ export function adviseOnStaleArp(
   return [...Map.groupBy(taken, ({ host }) => host)].map(([host, own]) => {
     const commands: string[] = [...Map.groupBy(own, ({ device }) => device)].map(([device, same]) =>
       repeatFor(
-        [...new Set(same.map(({ vip }) => quoteWord(vip)))],
+        unique(same.map(({ vip }) => quoteWord(vip))),
         vip => `arping -U -c 2 -I ${quoteWord(device)} ${vip}`,
       ),
     )

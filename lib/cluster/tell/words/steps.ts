@@ -4,6 +4,7 @@ import { showSnat } from '../../../checks/kernel/commands.ts'
 import { type Action, daemon, fix, type Hint, look, mergeHints, spellHint } from '../../../core/action.ts'
 import type { About } from '../../../core/finding.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
+import { namesOf, orderBy, unique } from '../../../core/lists.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords, upperFirst } from '../../../core/text.ts'
@@ -110,7 +111,7 @@ function adviseLoading({ cause, alike }: Fault, { directors }: Cluster): NextSte
   // A running keepalived has the clients, so its step comes first.
   const changed = directors
     .filter(({ name }) => hosts.includes(name))
-    .toSorted((one, other) => Number(other.keepalived.or(true)) - Number(one.keepalived.or(true)))
+    .toSorted(orderBy(each => !each.keepalived.or(true)))
   return [...Map.groupBy(changed, ({ keepalived }) => keepalived.or(true))].flatMap(([isRunning, same]) =>
     fitToDirectors(
       same.map(({ name, manager }) => ({ host: name, manager })),
@@ -283,10 +284,10 @@ function listPlacesToLook(failing: readonly Problem[], cluster: Cluster, first =
   const [vip = failing[0]?.host ?? ''] = failing[0]?.vips ?? []
   const [service] = failing[0]?.services ?? []
   const holding = findVip(vip).holders
-  const directors = holding.length > 0 ? holding : cluster.directors.map(({ name }) => name)
-  const servers = [
-    ...new Set(failing.flatMap(({ services = [] }) => [...services].flatMap(each => index.serversOf(each)))),
-  ]
+  const directors = holding.length > 0 ? holding : namesOf(cluster.directors)
+  const servers = unique(
+    failing.flatMap(({ services = [] }) => [...services].flatMap(each => index.serversOf(each))),
+  )
   const on = (hosts: readonly string[]) => `on ${joinWords(hosts, 3)}, as root`
   const isLocal = service !== undefined && service.scheduler === undefined
   // The program of a real server that answers a direct request is not the cause of silence.

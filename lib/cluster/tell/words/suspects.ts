@@ -3,6 +3,7 @@
 import { fitToDirectors } from '../../../checks/fit-hints.ts'
 import { daemon, fix, look } from '../../../core/action.ts'
 import { formatTime } from '../../../core/days.ts'
+import { unique } from '../../../core/lists.ts'
 import { count, joinWords, plural } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { incubation, listChanges } from '../../model/group/suspects/past.ts'
@@ -40,7 +41,7 @@ export function describeUnchanged({ good, unchanged }: Inquiry, { settings, ende
 /** What the first line says in place of a weak suspect. */
 export function describeLead({ suspects }: Inquiry): string {
   const changes: Suspect[] = suspects.filter(({ found }) => found === 'changed' || found === 'earlier')
-  const hosts: string = joinWords([...new Set(changes.flatMap(each => each.hosts))], 3)
+  const hosts: string = joinWords(unique(changes.flatMap(each => each.hosts)), 3)
   return changes.length === 0
     ? 'the cause is unknown'
     : `${plural(changes.length, 'A setting has', 'Settings have')} changed on ${hosts}`

@@ -10,6 +10,7 @@ import {
 import { describeWindow } from '../../../balancers/traffic/words.ts'
 import { nameWebsites } from '../../../balancers/tree.ts'
 import { formatCount } from '../../../core/limits.ts'
+import { sumOf, unique } from '../../../core/lists.ts'
 import { joinWords, plural } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { listUnseenServers, measureSilence } from '../../model/evidence/clients.ts'
@@ -17,7 +18,6 @@ import type { Parts, Service } from '../../model/parts.ts'
 import { listAsked } from '../../model/services.ts'
 import { joinSeen, listActiveTrees, listPoolTraffic, listSeen, type Seen } from '../../model/traffic.ts'
 import { onlyRedirects } from '../../model/weigh/claim.ts'
-import { addUp } from '../../predict/prediction.ts'
 import { listTargets } from './clients.ts'
 
 /**
@@ -37,14 +37,10 @@ export function describeBasis(cluster: Cluster, isLimitKnown: boolean = false): 
   const unseen: Service[] = listAsked(cluster).filter(
     each => !covered.has(each.key) && !(hasClients && onlyRedirects(each)),
   )
-  const lone: number = addUp(ofAnswers, ({ traffic }) => traffic.lone)
-  const servers: string[] = [
-    ...new Set(
-      listActiveTrees(cluster).flatMap(({ pools }) =>
-        pools.flatMap(listUnseenServers).map(({ name }) => name),
-      ),
-    ),
-  ]
+  const lone: number = sumOf(ofAnswers, ({ traffic }) => traffic.lone ?? 0)
+  const servers: string[] = unique(
+    listActiveTrees(cluster).flatMap(({ pools }) => pools.flatMap(listUnseenServers).map(({ name }) => name)),
+  )
   const silence: Silence | undefined = findSilence(cluster)
   const sentences = [
     silence ? describeSilence(silence) : [],
@@ -78,7 +74,7 @@ function findSilence(parts: Parts): Silence | undefined {
       return seconds === 0 ? [] : { seconds, names: nameWebsites(websites, new Set([pool.name])) }
     }),
   )
-  const names: string[] = [...new Set(silent.flatMap(each => each.names))]
+  const names: string[] = unique(silent.flatMap(each => each.names))
   return names.length === 0 ? undefined : { seconds: Math.min(...silent.map(each => each.seconds)), names }
 }
 
@@ -91,7 +87,7 @@ function describeSilence({ seconds, names }: Silence): string {
 function describeRejected(all: readonly Seen[], { requests }: Stretch): string[] {
   const weigh = ({ traffic }: Seen): number => (traffic.rejected?.share ?? 0) * sumPresent(traffic).requests
   const [most] = [...Map.groupBy(all, ({ traffic }) => traffic.rejected?.code)]
-    .map(([code, own]) => ({ code, share: addUp(own, weigh) / requests }))
+    .map(([code, own]) => ({ code, share: sumOf(own, weigh) / requests }))
     .sort((one, other) => other.share - one.share)
   const isWide: boolean = all.some(({ traffic }) => traffic.rejected?.isWide)
   return most && (most.share >= usualLimit || (isWide && most.share > 0))

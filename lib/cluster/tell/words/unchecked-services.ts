@@ -1,6 +1,7 @@
 /** Sentences for a run that knows VIPs, but no service behind them. */
 
 import { formatEndpoint } from '../../../core/endpoint.ts'
+import { unique } from '../../../core/lists.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords, plural, withVerb } from '../../../core/text.ts'
@@ -25,8 +26,8 @@ export function describeLack(cluster: Cluster): string | undefined {
     .filter(({ key }) => !asked.has(key))
     .flatMap(({ key, socket }) => (socket === 'open' || socket === 'VIP only' ? shortenKey(key) : []))
   if (seen.length === 0) return asked.size > 0 ? '' : ', but no service was checked'
-  if (asked.size > 0) return `, but no request was sent to ${joinWords([...new Set(seen)], 3)}`
-  return `, and ${withVerb([...new Set(seen)], 'is', 'are', 3)} open, but no request was sent`
+  if (asked.size > 0) return `, but no request was sent to ${joinWords(unique(seen), 3)}`
+  return `, and ${withVerb(unique(seen), 'is', 'are', 3)} open, but no request was sent`
 }
 
 /** How to add a service, each a sentence. */
@@ -43,7 +44,7 @@ export function adviseOnServices(cluster: Cluster): string[] {
         ]
   }
   const known = directors.flatMap(({ origin }) => (origin?.from === 'director' ? origin : []))
-  const ports = [...new Set(known.flatMap(({ ports = [] }) => ports))]
+  const ports = unique(known.flatMap(({ ports = [] }) => ports))
   const [holder, ...others] = known.filter(({ host }) => findDirector(host)?.isActive)
   // Only the user knows whether clients need such a port.
   const missing =

@@ -3,6 +3,7 @@
 import { describeAge } from '../../../core/days.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
 import { formatCount, limits } from '../../../core/limits.ts'
+import { namesOf, unique } from '../../../core/lists.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { count, joinWords, plural } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
@@ -53,7 +54,7 @@ export function countAnswering(
   const open: number = uncheckedWebsites.length
   if (good.length === 0)
     return open === 0 ? undefined : `${count(open, 'website')} ${plural(open, 'is', 'are')} not checked`
-  const answering = new Set([...good.map(({ name }) => name), ...ofServices]).difference(excluded)
+  const answering = new Set([...namesOf(good), ...ofServices]).difference(excluded)
   const doubts: string = [
     open > 0 && `${open} ${plural(open, 'is', 'are')} not checked`,
     describeOldest(good, cluster),
@@ -81,7 +82,7 @@ export function describeWebsites(cluster: Cluster): Line[] {
   const resting: Visit[] = active.filter(
     each => each.answer?.rejected !== undefined && each.kind !== 'listed' && unchecked.has(each.name),
   )
-  const list = (some: readonly Visit[]): string => joinWords([...new Set(some.map(nameVisit))], 3)
+  const list = (some: readonly Visit[]): string => joinWords(unique(some.map(nameVisit)), 3)
   const oldest: string | undefined = describeOldest(active, cluster)
   const progress: string[] = [
     ...(waiting.length === 0 ? [] : [`the next looks will send ${count(waiting.length, 'more request')}`]),
@@ -123,7 +124,7 @@ export function describeWebsites(cluster: Cluster): Line[] {
     ),
     ...groupAlike(skipped, ({ reason }) => reason).map((own): Line => {
       const [{ reason }] = own
-      const names: string = joinWords(own.map(({ name }) => name))
+      const names: string = joinWords(namesOf(own))
       return {
         // The user has chosen these two.
         kind: reason === 'excluded' || reason === 'no answer' ? 'detail' : 'gap',

@@ -7,6 +7,7 @@ import { findGap, hasMoved, listNames, nameHolders } from '../../../cluster/pred
 import { findMax, listPrecedents, type Prediction, stateOf } from '../../../cluster/predict/prediction.ts'
 import { formatSeconds } from '../../../cluster/predict/words.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
+import { orderBy, unique } from '../../../core/lists.ts'
 import { paint } from '../../../core/render.ts'
 import { severity } from '../../../core/state.ts'
 import { clean, count, joinWords, listSome } from '../../../core/text.ts'
@@ -19,9 +20,7 @@ const most = { failures: 20, rows: 10, names: 3 }
 /** One line for each failure. If there are too many, the harmless ones are cut. */
 export function renderFailures(predictions: readonly Prediction[], style: Style): string[] {
   const isLong = !style.isVerbose && predictions.length > most.failures + 1
-  const ordered = isLong
-    ? predictions.toSorted((one, other) => severity(stateOf(one)) - severity(stateOf(other)))
-    : predictions
+  const ordered = isLong ? predictions.toSorted(orderBy(each => severity(stateOf(each)))) : predictions
   const { shown, rest } = cutList(ordered, most.failures, 'failure', style)
   const rows = shown.map(each => {
     const state = stateOf(each)
@@ -119,7 +118,7 @@ export function renderServices(prediction: Prediction, { realServers }: Cluster,
   )
   const limit = style.isVerbose ? Number.POSITIVE_INFINITY : most.names
   const describe = ({ outcome, before, after }: ServiceCourse) => {
-    const names = listSome([...new Set(after.map(each => hosts.get(each) ?? each))], limit)
+    const names = listSome(unique(after.map(each => hosts.get(each) ?? each)), limit)
     if (outcome === 'unknown') return 'unknown'
     if (outcome === 'missing' && listPrecedents([prediction]).length > 0) return 'as in the last failover'
     if (outcome === 'sorry server') return 'only the sorry server'
@@ -130,7 +129,7 @@ export function renderServices(prediction: Prediction, { realServers }: Cluster,
   const { shown, rest } = cutList([...Map.groupBy(services, describe)], most.rows, 'line', style)
   const rows = shown.map(([servers, same]) => {
     const names = same.flatMap(({ key, websites }) => websites ?? nameService({ key, servers: [] }))
-    return [listSome([...new Set(names)], limit), servers].map(clean)
+    return [listSome(unique(names), limit), servers].map(clean)
   })
   return [...alignColumns(['service', `${nameServers(services)}s afterwards`], rows), ...rest]
 }

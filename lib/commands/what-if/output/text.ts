@@ -14,6 +14,7 @@ import type { Predicted } from '../../../cluster/what-if.ts'
 import { type Action, spellAction, spellHint } from '../../../core/action.ts'
 import type { Gap } from '../../../core/gap.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
+import { orderBy } from '../../../core/lists.ts'
 import { paint } from '../../../core/render.ts'
 import { cleanCommand, cleanStep } from '../../../core/show-command.ts'
 import { type State, severity } from '../../../core/state.ts'
@@ -96,7 +97,7 @@ function renderPrecedents(predictions: readonly Prediction[]): string[] {
 function renderConcerns(predictions: readonly Prediction[], style: Style): (readonly string[])[] {
   const all = predictions
     .flatMap(({ condition, concerns }) => concerns.map(concern => ({ condition, concern })))
-    .toSorted((one, other) => severity(one.concern.state) - severity(other.concern.state))
+    .toSorted(orderBy(each => severity(each.concern.state)))
   const keyOf = ({ rule, state, because, text }: Concern) =>
     `${rule} ${state} ${because ?? ''} ${style.isTable && because ? '' : text}`
   const alike = groupAlike(all, ({ concern }) => keyOf(concern))

@@ -1,4 +1,5 @@
 import { elsewhere, fix, look, orElse } from '../../../../core/action.ts'
+import { namesOf, unique } from '../../../../core/lists.ts'
 import { count, joinWords, plural, withVerb } from '../../../../core/text.ts'
 import { findScheduler } from '../../../../parsers/ipvs/schedulers.ts'
 import type { ServiceCourse } from '../../../../simulation/ipvs/course.ts'
@@ -17,7 +18,7 @@ function describe(shares: readonly Share[], { host }: Progress) {
   const pools = shares.map(({ pool }) => pool)
   return {
     services: nameServices(pools),
-    directors: joinWords([...new Set(shares.map(({ director }) => director.name))]),
+    directors: joinWords(unique(shares.map(({ director }) => director.name))),
     about: aboutServices(pools, undefined, host.addresses),
   }
 }
@@ -27,7 +28,7 @@ function describeUses(uses: readonly Use[], { host }: Progress) {
   const isBehindProxy: boolean = uses.some(({ membership }) => membership)
   return {
     services: nameServices(services),
-    directors: [...new Set(uses.map(({ director }) => director))],
+    directors: unique(uses.map(({ director }) => director)),
     about: {
       ...aboutServices(services, undefined, host.addresses),
       ...(isBehindProxy && { backEnds: [host.name] }),
@@ -222,7 +223,7 @@ export function* judgeOthers(progress: Progress, cluster: Cluster): Generator<Co
       members.map(({ address }) => address),
     )
   const out = name(others.filter(each => !isServing(each)))
-  const hosts = [...new Set([...name(others), ...cluster.situation.directors.map(each => each.name)])]
+  const hosts = unique([...name(others), ...namesOf(cluster.situation.directors)])
   const busy = hosts.filter(
     each => cluster.planned.includes(each) && !out.includes(each) && each !== host.name,
   )

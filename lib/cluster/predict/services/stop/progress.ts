@@ -1,12 +1,13 @@
 import type { Balancer } from '../../../../balancers/balancer.ts'
 import { ipvs } from '../../../../balancers/ipvs/balancer.ts'
 import { listChosen, listServing } from '../../../../balancers/tree.ts'
+import { sumOf, unique } from '../../../../core/lists.ts'
 import type { ServiceCourse } from '../../../../simulation/ipvs/course.ts'
 import type { Placed } from '../../../../simulation/ipvs/holders.ts'
 import { countOpen, hasHealthCheck, isServing, type Member } from '../../../../simulation/ipvs/pool.ts'
 import type { Cluster } from '../../../model/cluster.ts'
 import { findBrokenCheck } from '../../broken.ts'
-import { addUp, addUpKnown, findMax } from '../../prediction.ts'
+import { addUpKnown, findMax } from '../../prediction.ts'
 import { listPlaces } from '../places.ts'
 import { findWebsites, listMemberships, type Membership, type Subject } from '../subjects.ts'
 
@@ -78,11 +79,11 @@ export function findProgress(cluster: Cluster, host: Subject): Progress {
     serving: active.filter(({ own }) => own.some(isServing)),
     open: addUpKnown(uses.flatMap(({ isActive, open }) => (isActive ? [open] : []))),
     flows: Math.max(
-      addUp(udp, ({ own, pool }) => (pool.block.onePacket ? 0 : countEntries(own))),
+      sumOf(udp, ({ own, pool }) => (pool.block.onePacket ? 0 : countEntries(own))),
       countMarkedFlows(active, host),
     ),
     ...findRemembered(drained, host),
-    reusable: addUp(reusing, ({ own, pool }) =>
+    reusable: sumOf(reusing, ({ own, pool }) =>
       pool.key.startsWith('UDP') ? 0 : countEntries(own) - (countOpen(own) ?? 0),
     ),
     ...readAgent(cluster, host, active),
@@ -138,15 +139,15 @@ function findLeading(membership: Membership, cluster: Cluster): Progress['leadin
 }
 
 function countEntries(members: readonly Member[]): number {
-  return addUp(members, ({ entries }) => entries)
+  return sumOf(members, ({ entries }) => entries)
 }
 
 function countMarkedFlows(active: readonly Share[], { addresses }: Subject): number {
   const marks = active.filter(({ pool, own }) => pool.vip === undefined && countEntries(own) > 0)
-  const flows = [...new Set(marks.map(({ director }) => director))].flatMap(
+  const flows = unique(marks.map(({ director }) => director)).flatMap(
     ({ kernel }) => kernel?.sample?.flows ?? [],
   )
-  return addUp(flows, ([address, entries]) => (addresses.includes(address) ? entries : 0))
+  return sumOf(flows, ([address, entries]) => (addresses.includes(address) ? entries : 0))
 }
 
 export function keepsClients({ director, pool }: Share): boolean {
@@ -158,7 +159,7 @@ function findRemembered(
   { addresses }: Subject,
 ): Pick<Progress, 'sticky' | 'remembered'> {
   const sticky = drained.filter(keepsClients)
-  const samples = [...new Set(sticky.map(({ director }) => director.kernel?.sample))]
+  const samples = unique(sticky.map(({ director }) => director.kernel?.sample))
   const found = samples.flatMap(
     each => each?.remembered.filter(([address]) => addresses.includes(address)) ?? [],
   )
@@ -166,7 +167,7 @@ function findRemembered(
   const seconds = findMax(found, ([, , left]) => left)
   return {
     sticky: found.length > 0 ? sticky : [],
-    remembered: { clients: addUp(found, ([, clients]) => clients), seconds },
+    remembered: { clients: sumOf(found, ([, clients]) => clients), seconds },
   }
 }
 
@@ -180,7 +181,7 @@ function readAgent(
     (isSorry ? pool.block.sorryServer : real)?.method !== 'NAT'
   const marks = new Map(services.map(({ key, vip }) => [key, vip]))
   const direct = active.filter(share => share.own.some(each => isDirect(each, share)))
-  const vips = [...new Set(direct.flatMap(({ pool }) => pool.vip ?? marks.get(pool.key) ?? []))]
+  const vips = unique(direct.flatMap(({ pool }) => pool.vip ?? marks.get(pool.key) ?? []))
   const isChecked = (member: Member, { director, pool }: Share) =>
     hasHealthCheck(member) && !findBrokenCheck(cluster, director.name, pool.key, member)
   const passes =
@@ -198,6 +199,8 @@ export function spellConnections(uses: readonly Use[]): string | undefined {
   const addresses: string[] = uses
     .flatMap(({ membership }) => membership?.own.map(({ address }) => address) ?? [])
     .filter(address => /^[\w.:[\]-]+$/.test(address))
-  const filter: string = [...new Set(addresses)].map(address => `dst ${address}`).join(' or ')
+  const filter: string = unique(addresses)
+    .map(address => `dst ${address}`)
+    .join(' or ')
   return filter === '' ? undefined : `ss -Htn state established ${filter}`
 }

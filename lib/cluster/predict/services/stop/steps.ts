@@ -4,6 +4,7 @@ import { isPaused } from '../../../../balancers/tree.ts'
 import { type Action, elsewhere, fix } from '../../../../core/action.ts'
 import { familyOf } from '../../../../core/address.ts'
 import { groupAlike } from '../../../../core/group-alike.ts'
+import { unique } from '../../../../core/lists.ts'
 import { count, joinWords, plural } from '../../../../core/text.ts'
 import type { ServiceCourse } from '../../../../simulation/ipvs/course.ts'
 import { lacksFallback } from '../../../../simulation/ipvs/outcome.ts'
@@ -58,7 +59,7 @@ function* draftLeader({ host, leading }: Progress): Generator<Draft> {
 }
 
 function nameDirectors(uses: readonly Use[]): string {
-  return joinWords([...new Set(uses.map(({ director }) => director))])
+  return joinWords(unique(uses.map(({ director }) => director)))
 }
 
 function listServers(uses: readonly Use[]): SwitchRequest['servers'] {
@@ -148,11 +149,9 @@ function* draftSteps(progress: Progress, { isSeen, short, hasStandby }: Findings
 }
 
 function describeNeed(lacking: readonly ServiceCourse[], [first]: readonly Use[]): string {
-  const names: string[] = [
-    ...new Set(
-      lacking.flatMap(({ websites, pool }) => websites?.map(each => each.replace(/\/.*/, '')) ?? pool ?? []),
-    ),
-  ]
+  const names: string[] = unique(
+    lacking.flatMap(({ websites, pool }) => websites?.map(each => each.replace(/\/.*/, '')) ?? pool ?? []),
+  )
   const rest: string = names.length === 0 ? '' : `, or schedule a downtime for ${joinWords(names, 3)}`
   return `Make sure that the other ${first?.balancer.noun ?? 'real server'}s can serve all clients${rest}`
 }
@@ -165,7 +164,7 @@ function hidesWeight({ own, pool }: Share): boolean {
 function drain(shares: readonly Share[], host: string): Draft[] {
   const weighted = shares.filter(({ own }) => own.some(({ isSorry }) => !isSorry))
   if (weighted.length === 0) return []
-  const directors = joinWords([...new Set(weighted.map(({ director }) => director.name))])
+  const directors = joinWords(unique(weighted.map(({ director }) => director.name)))
   const serving = shares.filter(({ own }) => own.some(isServing))
   const hashed = serving.filter(({ pool }) => lacksFallback(pool))
   const isFailing = weighted.some(({ own, pool }) =>
