@@ -91,6 +91,9 @@ export interface RuleTables {}
 /** The id of a rule of any check. */
 export type RuleId = { [Check in keyof RuleTables]: keyof RuleTables[Check] & string }[keyof RuleTables]
 
+/** The start of each rule that means that the check could not find out. That says nothing about clients. */
+export const cannotTell = { state: 'UNKNOWN', basis: 'risk' } as const
+
 /** The id of the rule that a user means with this one, which may be a former id. */
 export function findRuleId(rules: Rules, written: string): string | undefined {
   return Object.hasOwn(rules, written)

@@ -1,4 +1,5 @@
 import type { Rules } from '../../core/rule.ts'
+import { cannotTell } from '../../core/rule.ts'
 import { declareValues } from '../../core/values.ts'
 
 /** Where and how the packet filter stops a packet. */
@@ -15,23 +16,23 @@ interface StopValues {
   readonly direction?: 'in' | 'out'
 }
 
+const blocking = {
+  state: 'CRITICAL',
+  basis: 'inferred',
+  values: declareValues<StopValues>(),
+  clients: 'all fail',
+  blames: ['filter'],
+} as const
+
 /** What check_lvs_director and check_lvs_realserver report about the packet filter. Their tables add the links. */
 export const packetFilterRules = {
   'firewall-refuses': {
-    state: 'CRITICAL',
-    basis: 'inferred',
-    values: declareValues<StopValues>(),
-    clients: 'all fail',
-    blames: ['filter'],
+    ...blocking,
     when: 'a rule of the packet filter drops packets of the service or VRRP adverts, or sends them elsewhere',
     reads: ['packet filter'],
   },
   firewall: {
-    state: 'CRITICAL',
-    basis: 'inferred',
-    values: declareValues<StopValues>(),
-    clients: 'all fail',
-    blames: ['filter'],
+    ...blocking,
     when: 'the packet filter drops everything that no rule allows, and has no rule for packets of the service or for VRRP adverts',
     reads: ['packet filter'],
   },
@@ -44,8 +45,7 @@ export const packetFilterRules = {
     reads: ['packet filter'],
   },
   'firewall-unreadable': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'with --firewall: the check cannot read the rules of the packet filter',
     reads: ['packet filter'],
   },

@@ -1,9 +1,10 @@
 import { makeReporter } from '../../core/finding.ts'
 import type { Rules } from '../../core/rule.ts'
+import { cannotTell } from '../../core/rule.ts'
 import { declareValues } from '../../core/values.ts'
 
 /** Ping is not the service, so it explains no failing service. */
-const ofVip = { shows: 'VIP', breaks: [] } as const
+const ofVip = { basis: 'observed', shows: 'VIP', breaks: [] } as const
 
 /** What a ping of any host can show: check_lvs_realserver has these rules too, with its own links. */
 export const hostRules = {
@@ -17,60 +18,52 @@ export const hostRules = {
     }>(),
     ...ofVip,
     state: 'CRITICAL',
-    basis: 'observed',
     traits: ['silent host', 'absence'],
     when: 'the target answered no packet, and no router reported why',
   },
   unreachable: {
     ...ofVip,
     state: 'CRITICAL',
-    basis: 'observed',
     traits: ['silent host', 'absence'],
     when: 'a router or this host reports that the target is unreachable, and no packet was answered',
   },
-  loss: { ...ofVip, state: 'range', basis: 'observed', when: 'the packet loss reaches a threshold' },
+  loss: { ...ofVip, state: 'range', when: 'the packet loss reaches a threshold' },
   slow: {
     ...ofVip,
     state: 'range',
-    basis: 'observed',
     when: 'the average round trip time reaches a threshold',
   },
   duplicates: {
     ...ofVip,
     state: 'WARNING',
-    basis: 'observed',
     when: 'a packet was answered more than once: two hosts have the address',
   },
-  'name-not-resolved': { state: 'UNKNOWN', basis: 'risk', when: 'the name has no address' },
-  'no-ping': { state: 'UNKNOWN', basis: 'risk', when: 'ping is not installed on this host' },
+  'name-not-resolved': { ...cannotTell, when: 'the name has no address' },
+  'no-ping': { ...cannotTell, when: 'ping is not installed on this host' },
   'not-permitted': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'this user or this host is not allowed to send the packets',
   },
-  'ping-hung': { state: 'UNKNOWN', basis: 'risk', when: 'ping did not end before the deadline' },
-  'ping-failed': { state: 'UNKNOWN', basis: 'risk', when: 'ping failed, or its output is not understood' },
+  'ping-hung': { ...cannotTell, when: 'ping did not end before the deadline' },
+  'ping-failed': { ...cannotTell, when: 'ping failed, or its output is not understood' },
 } as const satisfies Rules
 
 export const pingRules = {
   ...hostRules,
   'asked-itself': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'this host has the VIP itself, so the ping did not leave it',
     reads: ['ping', 'ip address'],
   },
   'own-network': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'the VIP does not answer, because of this host: its route, its router, its neighbour entry or its packet filter',
     reads: ['connections', 'ping', 'ip route get', 'ip address', 'ip neighbour', 'arping', 'ndisc6'],
     shows: 'holder',
     breaks: [],
   },
   'no-targets': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'keepalived.conf cannot be read or contains no VIP, or the deadline is too short for all VIPs',
     reads: ['keepalived.conf'],
   },

@@ -1,16 +1,16 @@
 import type { Rules } from '../../../core/rule.ts'
 
 /** These symptoms explain no other problem. */
-const ofLoadedFile = { shows: 'loaded file', breaks: [] } as const
+const ofLoadedFile = { state: 'WARNING', basis: 'risk', shows: 'loaded file', breaks: [] } as const
+
+/** Only a change of the table with ipvsadm causes such a difference. */
+const setByHand = (what: string) => ({ setByHand: what, blames: ['ipvs'] }) as const
 
 /** Other differences between the table and the configuration. */
 export const differenceRules = {
   'virtual-server-stray': {
-    state: 'WARNING',
-    basis: 'risk',
     ...ofLoadedFile,
-    setByHand: 'the entry',
-    blames: ['ipvs'],
+    ...setByHand('the entry'),
     when: 'a virtual server is in the IPVS table but not configured',
   },
   'real-server-stray': {
@@ -18,8 +18,7 @@ export const differenceRules = {
     basis: 'risk',
     shows: 'loaded file',
     breaks: ['choice'],
-    setByHand: 'the entry',
-    blames: ['ipvs'],
+    ...setByHand('the entry'),
     when: 'a real server is in the IPVS table but not configured',
   },
   'forward-differs': {
@@ -28,40 +27,27 @@ export const differenceRules = {
     clients: 'unknown',
     shows: 'loaded file',
     breaks: ['forwarding'],
-    setByHand: 'the forwarding method',
-    blames: ['ipvs'],
+    ...setByHand('the forwarding method'),
     when: 'the forwarding method of a real server (DR, NAT, TUN), or the type or port of its tunnel, differs from the configuration',
   },
   'scheduler-differs': {
-    state: 'WARNING',
-    basis: 'risk',
     ...ofLoadedFile,
-    setByHand: 'the scheduler',
-    blames: ['ipvs'],
+    ...setByHand('the scheduler'),
     when: 'the scheduler differs from the configuration',
   },
   'persistence-differs': {
-    state: 'WARNING',
-    basis: 'risk',
     ...ofLoadedFile,
-    setByHand: 'the persistence',
-    blames: ['ipvs'],
+    ...setByHand('the persistence'),
     when: 'the persistence timeout or engine differs from the configuration',
   },
   'netmask-differs': {
-    state: 'WARNING',
-    basis: 'risk',
     ...ofLoadedFile,
-    setByHand: 'the netmask',
-    blames: ['ipvs'],
+    ...setByHand('the netmask'),
     when: 'the netmask that groups persistent clients differs from the configuration',
   },
   'flags-differ': {
-    state: 'WARNING',
-    basis: 'risk',
     ...ofLoadedFile,
-    setByHand: 'the flags',
-    blames: ['ipvs'],
+    ...setByHand('the flags'),
     when: 'one-packet scheduling, the flags of the scheduler or the checksum of a tunnel differ from the configuration',
   },
   'port-differs': {
@@ -70,46 +56,32 @@ export const differenceRules = {
     clients: 'unknown',
     shows: 'loaded file',
     breaks: ['forwarding'],
-    setByHand: 'the port',
-    blames: ['ipvs'],
+    ...setByHand('the port'),
     when: 'the port of a real server differs from the configuration',
   },
   'weight-differs': {
-    state: 'WARNING',
-    basis: 'risk',
     cases: { 'if weight 0 leaves fewer real servers than -c expects': 'CRITICAL' },
     ...ofLoadedFile,
-    setByHand: 'the weight',
-    blames: ['ipvs'],
+    ...setByHand('the weight'),
     when: 'the weight of a real server differs from the configuration, and no health check can have set it',
   },
   'threshold-differs': {
-    state: 'WARNING',
-    basis: 'risk',
     ...ofLoadedFile,
-    setByHand: 'the limit of connections',
-    blames: ['ipvs'],
+    ...setByHand('the limit of connections'),
     when: 'uthreshold or lthreshold of a real server differs from the configuration',
     reads: ['ipvs limits'],
   },
   'sorry-server-differs': {
-    state: 'WARNING',
-    basis: 'risk',
     ...ofLoadedFile,
-    setByHand: 'the sorry server',
-    blames: ['ipvs'],
+    ...setByHand('the sorry server'),
     when: 'the entry of a sorry server differs from the configuration, or is missing despite sorry_server_inhibit',
   },
   'timeouts-differ': {
-    state: 'WARNING',
-    basis: 'risk',
     ...ofLoadedFile,
     when: 'a timeout of IPVS differs from lvs_timeouts',
     reads: ['ipvs limits'],
   },
   'sync-daemon-differs': {
-    state: 'WARNING',
-    basis: 'risk',
     ...ofLoadedFile,
     when: 'the IPVS sync daemon runs with other options than lvs_sync_daemon sets',
     reads: ['ipvs limits'],

@@ -12,6 +12,14 @@ export type HealthValues = {
   readonly weightless?: number
 }
 
+const serverDown = {
+  state: 'range',
+  basis: 'risk',
+  values: declareValues<HealthValues & { configured?: number; up?: number }>(),
+  shows: 'member',
+  explains: ['realserver-failed'],
+} as const
+
 /** Real servers whose health checks fail. */
 export const healthRules = {
   'failed-server-used': {
@@ -31,19 +39,11 @@ export const healthRules = {
     reads: ['keepalived.conf', 'ip_vs table', 'connections'],
   },
   'real-server-missing': {
-    state: 'range',
-    basis: 'risk',
-    values: declareValues<HealthValues & { configured?: number; up?: number }>(),
-    shows: 'member',
-    explains: ['realserver-failed'],
+    ...serverDown,
     when: 'a real server is configured but missing from the IPVS table: its health check failed, or somebody removed it',
   },
   'real-server-inhibited': {
-    state: 'range',
-    basis: 'risk',
-    values: declareValues<HealthValues & { configured?: number; up?: number }>(),
-    shows: 'member',
-    explains: ['realserver-failed'],
+    ...serverDown,
     when: 'a health check has set the weight of a real server to 0',
   },
 } as const satisfies Rules

@@ -1,4 +1,5 @@
 import type { Rules } from '../../../core/rule.ts'
+import { cannotTell } from '../../../core/rule.ts'
 
 /** The numbers of real servers and connections. Only options turn these rules on. */
 export const loadRules = {
@@ -15,8 +16,7 @@ export const loadRules = {
     when: 'the number of connections of a virtual server or a real server is outside its threshold',
   },
   'connections-unknown': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     traits: ['of monitoring'],
     when: 'the connections have a threshold, but the check cannot count them, or cannot tell whether this host is a standby',
   },

@@ -1,5 +1,6 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
+import { cannotTell } from '../../../core/rule.ts'
 
 /** Whether the backup is that of the files in use. */
 export const backupRules = {
@@ -11,8 +12,7 @@ export const backupRules = {
     reads: ['keepalived.conf', 'peer and backups'],
   },
   'backup-unreadable': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'a backup cannot be read',
     reads: ['peer and backups'],
   },

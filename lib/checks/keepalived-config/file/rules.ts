@@ -1,22 +1,20 @@
 import type { Rules } from '../../../core/rule.ts'
+import { cannotTell } from '../../../core/rule.ts'
 
 /** Whether the check can read the configuration. The parser has the rules for the mistakes in it. */
 export const readingRules = {
   'config-missing': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     traits: ['hides configuration'],
     when: 'keepalived.conf does not exist on this host',
   },
   'config-unreadable': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     traits: ['hides configuration'],
     when: 'this user may not read keepalived.conf, or it is not a regular file, or it is too long',
   },
   'include-not-copied': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'a copy of another host includes a file that was not copied',
   },
   'include-not-seen': {
@@ -25,8 +23,7 @@ export const readingRules = {
     when: 'no file matches the pattern of an include in a copy of another host, which may have such files',
   },
   'config-id': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'no @ line has the id of --config-id or --peer-id, or several ids could be that of the other director',
   },
 } as const satisfies Rules

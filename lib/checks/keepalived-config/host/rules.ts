@@ -8,16 +8,18 @@ const runsNoScript =
   'keepalived -t reports this for a vrrp_script only. Without a misc_path script, a failed real server stays in use; without a notify script, nobody is told.'
 
 const cannotRun = {
+  basis: 'risk',
   values: declareValues<{ script?: string }>(),
   breaks: ['tracker'],
   traits: ['script cannot run'],
 } as const
 
+const accounts = ['keepalived.conf', 'accounts'] as const
+
 /** What a configuration names and this host does not have. */
 export const hostRules = {
   'script-missing': {
     state: 'CRITICAL',
-    basis: 'risk',
     ...cannotRun,
     refusal: 'missing',
     when: 'a script that keepalived should run does not exist or is not a file',
@@ -25,7 +27,6 @@ export const hostRules = {
   },
   'script-not-executable': {
     state: 'CRITICAL',
-    basis: 'risk',
     ...cannotRun,
     refusal: 'not executable',
     when: 'a script that keepalived should run is not executable',
@@ -33,23 +34,20 @@ export const hostRules = {
   },
   'script-linked-folder': {
     state: 'CRITICAL',
-    basis: 'risk',
     ...cannotRun,
     when: 'a folder in the path of a script of root is a symbolic link, as /bin often is: keepalived 2.3.0 and later do not run the script',
     silence: runsNoScript,
   },
   'script-needs-path': {
     state: 'CRITICAL',
-    basis: 'risk',
     ...cannotRun,
     refusal: 'not executable',
     when: 'a script has no path and does not run as root: keepalived 2.2.5 and later do not run the script',
     silence: runsNoScript,
-    reads: ['keepalived.conf', 'accounts'],
+    reads: accounts,
   },
   'script-interpreter': {
     state: 'CRITICAL',
-    basis: 'risk',
     ...cannotRun,
     refusal: 'cannot start',
     when: 'the first line of a script names a program that does not exist, ends in CR LF, or lacks #! although keepalived needs it',
@@ -81,7 +79,7 @@ export const hostRules = {
     traits: ['script misleads'],
     when: 'a checking script only sends the signal 0, as killall -0 does, but runs as keepalived_script or nobody',
     silence: 'keepalived does not look into scripts. The same command works for root.',
-    reads: ['keepalived.conf', 'accounts'],
+    reads: accounts,
   },
   'script-command-lost': {
     state: 'WARNING',
@@ -110,7 +108,6 @@ export const hostRules = {
   },
   'script-insecure': {
     state: 'WARNING',
-    basis: 'risk',
     ...cannotRun,
     refusal: 'unsafe',
     when: 'enable_script_security is set, but a user other than root may change a script or a folder above it',
@@ -122,14 +119,14 @@ export const hostRules = {
     values: declareValues<{ script?: string }>(),
     breaks: [],
     when: 'keepalived runs a script as root, but a user other than root can change it or a folder above it, and enable_script_security is not set',
-    reads: ['keepalived.conf', 'accounts'],
+    reads: accounts,
   },
   'start-script-security': {
     state: 'WARNING',
     basis: 'risk',
     breaks: [],
     when: 'the same, for startup_script or shutdown_script',
-    reads: ['keepalived.conf', 'accounts'],
+    reads: accounts,
   },
   'script-unseen': {
     state: 'OK',
@@ -139,19 +136,18 @@ export const hostRules = {
   },
   'script-user-missing': {
     state: 'CRITICAL',
-    basis: 'risk',
     ...cannotRun,
     when: 'the user or group for scripts does not exist: keepalived runs none of these scripts',
     silence:
       'keepalived -t names no line for a notify script. It also does not report that the health checks and tracking of these scripts are gone.',
-    reads: ['keepalived.conf', 'accounts'],
+    reads: accounts,
   },
   'script-user-unseen': {
     state: 'OK',
     basis: 'lint',
     when: 'the check could not find out whether the user or group for scripts exists',
     silence: 'keepalived asks the system itself: only this check could not.',
-    reads: ['keepalived.conf', 'accounts'],
+    reads: accounts,
   },
   'hmac-key-missing': {
     state: 'CRITICAL',

@@ -1,4 +1,5 @@
 import type { Links, Rules } from '../../../core/rule.ts'
+import { cannotTell } from '../../../core/rule.ts'
 import type { Level } from '../../../core/state.ts'
 import { declareValues } from '../../../core/values.ts'
 
@@ -135,14 +136,12 @@ export const differenceRules = {
 /** Whether the check has the configuration of the other director. */
 export const peerRules = {
   'peer-unreadable': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'the file of --peer does not exist or cannot be read',
     reads: ['peer and backups'],
   },
   'peer-same': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: '--peer is the same file, read with the same id',
     reads: ['keepalived.conf', 'peer and backups'],
   },

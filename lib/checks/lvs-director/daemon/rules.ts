@@ -1,5 +1,6 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
+import { cannotTell } from '../../../core/rule.ts'
 import { declareValues } from '../../../core/values.ts'
 import { softerCases } from '../softer-cases.ts'
 
@@ -19,8 +20,7 @@ export const daemonRules = {
     reads: ['processes'],
   },
   'keepalived-unknown': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'the check cannot see the processes of this host, so it cannot tell whether keepalived is running',
     reads: ['processes'],
   },
@@ -67,8 +67,7 @@ export const daemonRules = {
     reads: ['processes', 'journal', 'log file'],
   },
   'config-unreadable': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     shows: 'file',
     breaks: [],
     traits: ['hides configuration'],
@@ -76,8 +75,7 @@ export const daemonRules = {
     reads: ['keepalived.conf'],
   },
   'nothing-configured': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     shows: 'file',
     breaks: [],
     traits: ['hides configuration'],

@@ -1,6 +1,9 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
+import { cannotTell } from '../../../core/rule.ts'
 import { askedItselfAsHost } from '../../vip-ping/rules.ts'
+
+const reads = ['ping', 'connections'] as const
 
 /** What the monitoring host sees of a director, with -H. */
 export const fromOutsideRules = {
@@ -11,7 +14,7 @@ export const fromOutsideRules = {
     breaks: ['host'],
     traits: ['silent host', 'absence'],
     when: 'with -H: the host answers neither ping nor the TCP port',
-    reads: ['ping', 'connections'],
+    reads,
   },
   'host-silent': {
     state: 'CRITICAL',
@@ -27,22 +30,21 @@ export const fromOutsideRules = {
     basis: 'risk',
     breaks: [],
     when: 'with -H: the host answers on the TCP port but not ping',
-    reads: ['ping', 'connections'],
+    reads,
   },
   'port-closed': {
     state: 'WARNING',
     basis: 'risk',
     breaks: [],
     when: 'with -H: the host answers ping but not on the TCP port',
-    reads: ['ping', 'connections'],
+    reads,
   },
   'asked-itself': { ...askedItselfAsHost, when: `with -H: ${askedItselfAsHost.when}` },
   'cannot-ask': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     variants: { 'own-network': { breaks: ['reach'] } },
     when: 'with -H: the name has no address, or this host has no route or cannot run ping',
-    reads: ['ping', 'connections'],
+    reads,
   },
 } as const satisfies Rules
 

@@ -1,5 +1,6 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
+import { cannotTell } from '../../../core/rule.ts'
 import { kernelRules } from '../../kernel/rules.ts'
 import { softerCases } from '../softer-cases.ts'
 
@@ -24,8 +25,7 @@ export const ipvsRules = {
     reads: ['ip_vs table', 'keepalived.conf'],
   },
   'table-unreadable': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'the check cannot read the IPVS table',
     reads: ['ip_vs table'],
   },

@@ -1,5 +1,6 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Links, Rules } from '../../../core/rule.ts'
+import { cannotTell } from '../../../core/rule.ts'
 import { declareValues } from '../../../core/values.ts'
 
 function linkAll(links: Links, ...ids: readonly string[]): Record<string, Links> {
@@ -62,6 +63,8 @@ const troubleLinks: Readonly<Record<string, Links>> = {
   ),
 }
 
+const logs = ['journal', 'log file'] as const
+
 /** What only the log of keepalived and the kernel shows. */
 export const logRules = {
   'real-server-restless': {
@@ -71,7 +74,7 @@ export const logRules = {
     shows: 'member',
     explains: ['real-server-missing', 'real-server-inhibited'],
     when: 'a real server was removed from the table at least four times within the time of --since, and came back in between',
-    reads: ['journal', 'log file'],
+    reads: logs,
   },
   'nodest-blackhole': {
     state: 'WARNING',
@@ -81,7 +84,7 @@ export const logRules = {
     breaks: [],
     blames: ['sysctl'],
     when: 'real servers come and go, and their clients hang because net.ipv4.vs.expire_nodest_conn is 0',
-    reads: ['sysctls', 'journal', 'log file'],
+    reads: ['sysctls', ...logs],
   },
   'log-errors': {
     state: 'range',
@@ -96,7 +99,7 @@ export const logRules = {
     }>(),
     variants: troubleLinks,
     when: 'the log contains errors of keepalived or the kernel: events within the time of --since, and faults that last, however old they are; a mail that keepalived cannot send is advice',
-    reads: ['journal', 'log file', 'kernel log'],
+    reads: [...logs, 'kernel log'],
   },
   flapping: {
     state: 'range',
@@ -112,7 +115,7 @@ export const logRules = {
       'stale-neighbour',
     ],
     when: 'an instance changes its role again and again within the time of --since; the check names what came before the changes',
-    reads: ['journal', 'log file'],
+    reads: logs,
   },
   'priority-lowered': {
     state: 'WARNING',
@@ -126,25 +129,23 @@ export const logRules = {
     }>(),
     shows: 'tracker',
     when: 'a tracked process, file, interface or BFD session with a weight has lowered the priority of an instance',
-    reads: ['journal', 'log file', 'keepalived.conf'],
+    reads: [...logs, 'keepalived.conf'],
   },
   'log-repeats': {
     state: 'advice',
     basis: 'lint',
     when: 'keepalived logs a message that the check does not know, at least 20 times and in 10 different seconds within the time of --since',
-    reads: ['journal', 'log file'],
+    reads: logs,
   },
   'log-unreadable': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'the check cannot read or understand the log or a part of it (--no-log ignores the log)',
-    reads: ['journal', 'log file', 'kernel log'],
+    reads: [...logs, 'kernel log'],
   },
   'log-silent': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'nobody writes the log any more: its disk is full or read-only, the syslog daemon is not running, or journald drops the messages of keepalived',
-    reads: ['journal', 'log file', 'processes', 'systemctl show', 'journald settings'],
+    reads: [...logs, 'processes', 'systemctl show', 'journald settings'],
   },
 } as const satisfies Rules
 

@@ -17,6 +17,8 @@ const blocking = {
   },
 } as const
 
+const reads = ['packet filter', 'keepalived.conf'] as const
+
 /** What the packet filter of a director does to clients, health checks and adverts. */
 export const filterRules = {
   ...packetFilterRules,
@@ -29,14 +31,14 @@ export const filterRules = {
     breaks: [],
     blames: ['filter'],
     when: 'the packet filter drops the FIN of each client as invalid, so connections through IPVS stay open',
-    reads: ['packet filter', 'keepalived.conf'],
+    reads,
   },
   'adverts-only-as-answers': {
     state: 'advice',
     basis: 'lint',
     breaks: [],
     when: 'the packet filter lets in unicast adverts only after this director has sent one itself',
-    reads: ['packet filter', 'keepalived.conf'],
+    reads,
   },
   'mark-missing': {
     state: 'CRITICAL',
@@ -46,7 +48,7 @@ export const filterRules = {
     breaks: ['forwarding'],
     blames: ['filter'],
     when: 'no rule of the packet filter sets the firewall mark of a virtual server, or only for a wrong interface, address or port',
-    reads: ['packet filter', 'keepalived.conf'],
+    reads,
   },
   'real-server-filtered': {
     state: 'WARNING',
@@ -54,7 +56,7 @@ export const filterRules = {
     breaks: ['health check'],
     blames: ['filter'],
     when: 'the packet filter drops the health checks of a real server',
-    reads: ['packet filter', 'keepalived.conf'],
+    reads,
   },
 } as const satisfies Rules
 

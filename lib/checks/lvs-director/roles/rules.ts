@@ -1,5 +1,6 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
+import { cannotTell } from '../../../core/rule.ts'
 import { declareValues } from '../../../core/values.ts'
 import type { VrrpState } from '../../../parsers/log/event.ts'
 import { softerCases } from '../softer-cases.ts'
@@ -11,6 +12,11 @@ interface ScriptValues {
   readonly program?: string
   readonly holder?: 'nobody' | 'this host' | 'another host'
 }
+
+/** These show which VIPs this director has. */
+const vipSources = ['ip address', 'keepalived.conf'] as const
+/** These show why another director should have them, and whether it answers. */
+const takeoverSources = ['journal', 'log file', 'keepalived.conf', 'ip address', 'ping'] as const
 
 /** Instances, their VIPs and their tracked scripts. */
 export const rolesRules = {
@@ -33,7 +39,7 @@ export const rolesRules = {
     explains: ['no-link-to-vip', 'off-link'],
     blames: ['link'],
     when: 'an interface that an instance uses or tracks does not exist, is down or has no carrier',
-    reads: ['ip address', 'keepalived.conf'],
+    reads: vipSources,
   },
   'vip-partly-bound': {
     state: 'CRITICAL',
@@ -42,7 +48,7 @@ export const rolesRules = {
     clients: 'all fail',
     breaks: ['holder'],
     when: 'this host has only some of the VIPs of an instance',
-    reads: ['ip address', 'keepalived.conf'],
+    reads: vipSources,
   },
   'sync-group-torn': {
     state: 'CRITICAL',
@@ -51,7 +57,7 @@ export const rolesRules = {
     shows: 'roles',
     breaks: ['NAT'],
     when: 'some instances of a vrrp_sync_group are MASTER here and others are BACKUP',
-    reads: ['ip address', 'keepalived.conf'],
+    reads: vipSources,
   },
   'vip-missing-on-master': {
     state: 'CRITICAL',
@@ -59,7 +65,7 @@ export const rolesRules = {
     clients: 'all fail',
     breaks: ['holder'],
     when: 'an instance is MASTER according to the log, but all of its VIPs are missing',
-    reads: ['ip address', 'keepalived.conf', 'journal', 'log file'],
+    reads: [...vipSources, 'journal', 'log file'],
   },
   'vip-missing': {
     state: 'CRITICAL',
@@ -80,7 +86,7 @@ export const rolesRules = {
     breaks: ['sole holder', 'health check'],
     explains: ['real-server-unroutable'],
     when: 'an instance is not MASTER according to the log, but this host still has some of its VIPs',
-    reads: ['ip address', 'keepalived.conf', 'journal', 'log file'],
+    reads: [...vipSources, 'journal', 'log file'],
   },
   'vip-duplicate': {
     state: 'CRITICAL',
@@ -88,7 +94,7 @@ export const rolesRules = {
     clients: 'all fail',
     breaks: ['holder'],
     when: 'the kernel has disabled an IPv6 VIP, because another host uses it',
-    reads: ['ip address', 'keepalived.conf'],
+    reads: vipSources,
   },
   'vrid-taken': {
     state: 'CRITICAL',
@@ -96,13 +102,13 @@ export const rolesRules = {
     clients: 'all fail',
     breaks: ['instance'],
     when: 'another host is MASTER with the virtual_router_id of an instance, but no host answers for its VIPs',
-    reads: ['journal', 'log file', 'keepalived.conf', 'ip address', 'ping'],
+    reads: takeoverSources,
   },
   'vips-differ': {
     state: 'advice',
     basis: 'lint',
     when: 'the MASTER of an instance has sent adverts with other VIPs than this director has, but no VIP is known to be lost',
-    reads: ['journal', 'log file', 'keepalived.conf', 'ip address', 'ping'],
+    reads: takeoverSources,
   },
   'no-takeover': {
     state: 'CRITICAL',
@@ -111,7 +117,7 @@ export const rolesRules = {
     clients: 'all fail',
     shows: 'tracker',
     when: 'a tracked script fails here, but no other director has taken over: either the VIPs are still here, or they do not answer',
-    reads: ['journal', 'log file', 'keepalived.conf', 'ip address', 'ping', 'processes', 'systemctl show'],
+    reads: [...takeoverSources, 'processes', 'systemctl show'],
   },
   'script-failed': {
     state: 'WARNING',
@@ -119,7 +125,7 @@ export const rolesRules = {
     values: declareValues<ScriptValues>(),
     shows: 'tracker',
     when: 'a tracked script has failed and not succeeded since',
-    reads: ['journal', 'log file', 'keepalived.conf', 'ip address', 'ping', 'processes', 'systemctl show'],
+    reads: [...takeoverSources, 'processes', 'systemctl show'],
   },
   'instance-fault': {
     state: 'CRITICAL',
@@ -139,8 +145,7 @@ export const rolesRules = {
     reads: ['journal', 'log file', 'raw sockets', 'keepalived.conf'],
   },
   'addresses-unreadable': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'the check cannot read the addresses of this host',
     reads: ['ip address'],
   },
@@ -151,11 +156,10 @@ export const rolesRules = {
     breaks: [],
     traits: ['unexpected role'],
     when: 'an instance has a different role than --role expects, according to its VIPs',
-    reads: ['ip address', 'keepalived.conf'],
+    reads: vipSources,
   },
   'no-such-instance': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: '--role names an instance that is not configured, or one without VIPs whose role is unknown',
     reads: ['keepalived.conf'],
   },

@@ -1,28 +1,25 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
+import { cannotTell } from '../../../core/rule.ts'
 
 export const expectedRules = {
   'no-entry': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'keepalived.conf has no real server with an address of this host',
     reads: ['keepalived.conf', 'ip address'],
   },
   'mark-without-vip': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'keepalived.conf uses a firewall mark for this host, and neither --vip nor the addresses of this host show its VIPs',
     reads: ['keepalived.conf'],
   },
   'too-many': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'there are more services than the check looks at',
     reads: ['keepalived.conf'],
   },
   'config-unreadable': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'the check cannot read keepalived.conf',
     reads: ['keepalived.conf'],
   },

@@ -1,4 +1,5 @@
 import type { Rules } from '../../../core/rule.ts'
+import { cannotTell } from '../../../core/rule.ts'
 import { askedItselfAsHost, hostRules } from '../../vip-ping/rules.ts'
 import { serverRules } from '../../vip-service/rules.ts'
 
@@ -36,8 +37,7 @@ export const remoteRules = {
   'certificate-untrusted': { ...shared['certificate-untrusted'], ...ofAnswer, breaks: [] },
   'asked-itself': askedItselfAsHost,
   'own-network': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     breaks: ['reach'],
     explains: ['cannot-ask'],
     when: 'this host has no route to the real server',

@@ -1,5 +1,6 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
+import { cannotTell } from '../../../core/rule.ts'
 
 export const interfaceRules = {
   'link-down': {
@@ -18,8 +19,7 @@ export const interfaceRules = {
     reads: ['ip address'],
   },
   'addresses-unreadable': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'the check cannot read the addresses or routes of this host',
     reads: ['ip address', 'ip route'],
   },

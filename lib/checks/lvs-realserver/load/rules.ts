@@ -1,5 +1,6 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
+import { cannotTell } from '../../../core/rule.ts'
 
 export const loadRules = {
   load: {
@@ -9,8 +10,7 @@ export const loadRules = {
     reads: ['load'],
   },
   'load-unreadable': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'with -w or -c: the check cannot read the load',
     reads: ['load'],
   },

@@ -1,5 +1,6 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
+import { cannotTell } from '../../../core/rule.ts'
 import { declareValues } from '../../../core/values.ts'
 
 export const serviceRules = {
@@ -35,8 +36,7 @@ export const serviceRules = {
     reads: ['sockets', 'units'],
   },
   'sockets-unreadable': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'the check cannot read which ports are open',
     reads: ['sockets'],
   },

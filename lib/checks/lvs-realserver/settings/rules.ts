@@ -1,11 +1,11 @@
 import { type Finding, makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
+import { cannotTell } from '../../../core/rule.ts'
 import type { Failure } from '../../../probe/outcome.ts'
 
 export const settingsRules = {
   'settings-unreadable': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'the check cannot read a kernel setting or the default route, or --interface names a missing interface',
     reads: ['sysctls', 'ip route'],
   },

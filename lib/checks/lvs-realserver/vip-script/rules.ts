@@ -1,5 +1,6 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
+import { cannotTell } from '../../../core/rule.ts'
 import { backupRules } from '../../keepalived-config/backup/rules.ts'
 
 const reads = ['vip script'] as const
@@ -13,8 +14,7 @@ export const scriptRules = {
     reads,
   },
   'vip-script-unreadable': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'the check cannot read the script of --vip-script',
     reads,
   },

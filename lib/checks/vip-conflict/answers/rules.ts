@@ -1,4 +1,5 @@
 import type { Rules } from '../../../core/rule.ts'
+import { cannotTell } from '../../../core/rule.ts'
 import { declareValues } from '../../../core/values.ts'
 
 interface DuplicateValues {
@@ -85,22 +86,19 @@ export const answerRules = {
     reads: requests,
   },
   'hand-over': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     shows: 'sole holder',
     breaks: ['VIP'],
     when: 'two hosts answer one after the other, as in a failover, and a second round of requests is unclear too or does not fit into the time limit',
     reads: requests,
   },
   'director-unknown': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'a host answers that may be a director whose MAC is unknown. With --owner: all directors share a virtual MAC, and no adverts show which one is MASTER',
     reads: requests,
   },
   'no-such-director': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: '--owner names a director that the check does not know',
     reads: ['keepalived.conf'],
   },

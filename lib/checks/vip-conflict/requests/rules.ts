@@ -1,50 +1,44 @@
 import type { Rules } from '../../../core/rule.ts'
+import { cannotTell } from '../../../core/rule.ts'
 
 /** The check cannot ask which hosts hold a VIP. */
 export const requestRules = {
   'not-permitted': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'this user may not send requests, or may not listen for adverts',
     reads: ['arping', 'ndisc6', 'tcpdump'],
   },
   'no-program': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     cases: { 'if the setup could not install it': 'advice' },
     when: 'arping, ndisc6 or tcpdump is not installed',
     reads: ['arping', 'ndisc6', 'tcpdump'],
   },
   'cannot-ask': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'arping, ndisc6, tcpdump or ip failed or was not understood, or --listen is too short to hear three adverts',
     reads: ['arping', 'ndisc6', 'tcpdump', 'ip address'],
   },
   'off-link': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'this host is not in the network of the VIP, and routers do not forward ARP',
     reads: ['ip route get', 'ip address'],
   },
   'no-link-to-vip': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'the interface of this host in the network of the VIP is down',
     reads: ['ip address'],
     formerId: 'interface-down',
   },
   'nothing-to-ask': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     shows: 'file',
     breaks: [],
     when: 'keepalived.conf cannot be read or has no VIP, or it has too many VIPs for the time limit',
     reads: ['keepalived.conf'],
   },
   'file-unreadable': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'a file of --peer or --neighbour cannot be read',
     reads: ['peer and backups'],
   },

@@ -1,9 +1,10 @@
 import type { Rules } from '../../../core/rule.ts'
+import { cannotTell } from '../../../core/rule.ts'
 import { declareValues } from '../../../core/values.ts'
 
 /** These symptoms explain no other problem. */
-export const noService = { shows: 'service', breaks: [], clients: 'all fail' } as const
-export const wrongAnswer = { shows: 'content', breaks: [], clients: 'all fail' } as const
+export const noService = { basis: 'observed', shows: 'service', breaks: [], clients: 'all fail' } as const
+export const wrongAnswer = { basis: 'observed', shows: 'content', breaks: [], clients: 'all fail' } as const
 
 /** What one connection can show, whatever its protocol is. */
 export const connectionRules = {
@@ -11,7 +12,6 @@ export const connectionRules = {
     values: declareValues<{ isConnected?: boolean; port?: number }>(),
     ...noService,
     state: 'CRITICAL',
-    basis: 'observed',
     traits: ['no connection'],
     when: 'the server did not answer before the deadline',
   },
@@ -19,28 +19,24 @@ export const connectionRules = {
     ...noService,
     stateOption: '-r',
     state: 'CRITICAL',
-    basis: 'observed',
     traits: ['no connection'],
     when: 'the server refused the connection, the datagram or the TLS handshake',
   },
   unreachable: {
     ...noService,
     state: 'CRITICAL',
-    basis: 'observed',
     traits: ['no connection'],
     when: 'a router or this host reports that the server is unreachable',
   },
   'broken-off': {
     ...noService,
     state: 'CRITICAL',
-    basis: 'observed',
     traits: ['no answer', 'answered'],
     when: 'the server closed the connection before the answer was complete',
   },
   malformed: {
     ...wrongAnswer,
     state: 'CRITICAL',
-    basis: 'observed',
     traits: ['answered'],
     when: 'the answer belongs to another protocol, or it is damaged',
   },
@@ -48,12 +44,10 @@ export const connectionRules = {
     ...noService,
     clients: 'slow',
     state: 'range',
-    basis: 'observed',
     when: 'the answer takes longer than -w or -c allows',
   },
   'cannot-ask': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     values: declareValues<{ skipped?: number; port?: number }>(),
     when: 'this host lacks an address for the name, a route, a file or a permission, or the answer exceeds a limit of the check',
   },

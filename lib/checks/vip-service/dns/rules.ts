@@ -6,21 +6,18 @@ export const dnsRules = {
   'dns-error': {
     ...wrongAnswer,
     state: 'CRITICAL',
-    basis: 'observed',
     traits: ['error answer', 'answered'],
     when: 'with --dns: the response code differs from the expected one, such as SERVFAIL, REFUSED or NXDOMAIN',
   },
   'dns-answer': {
     ...wrongAnswer,
     state: 'CRITICAL',
-    basis: 'observed',
     traits: ['wrong content', 'answered'],
     when: 'with --dns: the answer has no record, not the expected one, or is not authoritative',
   },
   'dns-truncated': {
     ...noService,
     state: 'CRITICAL',
-    basis: 'observed',
     traits: ['no answer'],
     when: 'with --dns: the answer is too large for UDP, and the query fails over TCP',
   },

@@ -1,36 +1,31 @@
 import type { Rules } from '../../../core/rule.ts'
+import { cannotTell } from '../../../core/rule.ts'
 import { declareValues } from '../../../core/values.ts'
 import { wrongAnswer } from '../connection/rules.ts'
+
+const rejection = {
+  ...wrongAnswer,
+  state: 'CRITICAL',
+  values: declareValues<{ namesCause?: boolean }>(),
+  traits: ['error answer', 'answered'],
+} as const
 
 /** A database or a mail server answers the first exchange of --protocol, but does not serve. */
 export const exchangeRules = {
   'clients-rejected': {
-    values: declareValues<{ namesCause?: boolean }>(),
-    ...wrongAnswer,
-    state: 'CRITICAL',
-    basis: 'observed',
-    traits: ['error answer', 'answered'],
+    ...rejection,
     when: 'with --protocol: the server rejects its clients, for example because it is full or still starting',
   },
   'read-only': {
-    values: declareValues<{ namesCause?: boolean }>(),
-    ...wrongAnswer,
-    state: 'CRITICAL',
-    basis: 'observed',
-    traits: ['error answer', 'answered'],
+    ...rejection,
     when: 'with --protocol: the VIP leads to a server that refuses writes, and --read-only is not given',
   },
   'writes-refused': {
-    values: declareValues<{ namesCause?: boolean }>(),
-    ...wrongAnswer,
-    state: 'CRITICAL',
-    basis: 'observed',
-    traits: ['error answer', 'answered'],
+    ...rejection,
     when: 'with --protocol redis: the master has reached maxmemory, or has fewer replicas than min-replicas-to-write',
   },
   'login-refused': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     values: declareValues<{ error?: string }>(),
     cases: { 'without --auth-file, if the error only concerns the check': 'advice' },
     when: 'with --protocol: the server refuses the login or the host of the check, but clients may be served',

@@ -8,7 +8,6 @@ export const httpRules = {
     values: declareValues<{ status?: number; namesCause?: boolean }>(),
     ...wrongAnswer,
     state: 'CRITICAL',
-    basis: 'observed',
     cases: { 'for 4xx': 'WARNING' },
     traits: ['error answer', 'answered'],
     when: 'the status is 4xx or 5xx, or -e expects another one',
@@ -16,7 +15,6 @@ export const httpRules = {
   content: {
     ...wrongAnswer,
     state: 'CRITICAL',
-    basis: 'observed',
     cases: { 'if a part of the page was not searched': 'UNKNOWN' },
     traits: ['wrong content', 'answered'],
     when: 'the page or its headers do not match -s, -d, -r, -R or --not-string',
@@ -24,7 +22,6 @@ export const httpRules = {
   redirect: {
     ...wrongAnswer,
     state: 'CRITICAL',
-    basis: 'observed',
     stateOption: '-f',
     traits: ['answered'],
     when: 'a redirect cannot be followed, or -f does not allow it',
@@ -32,7 +29,6 @@ export const httpRules = {
   size: {
     ...wrongAnswer,
     state: 'WARNING',
-    basis: 'observed',
     cases: { 'if the page was not read to its end': 'UNKNOWN' },
     traits: ['wrong content', 'answered'],
     when: 'the page is smaller or larger than -m allows',
@@ -40,7 +36,6 @@ export const httpRules = {
   'document-age': {
     ...wrongAnswer,
     state: 'CRITICAL',
-    basis: 'observed',
     traits: ['wrong content', 'answered'],
     when: 'the page is older than -M allows, or its age is unknown',
   },

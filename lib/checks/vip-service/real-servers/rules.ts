@@ -17,7 +17,6 @@ export const realServerRules = {
     values: declareValues<ConnectionValues>(),
     ...noService,
     state: 'CRITICAL',
-    basis: 'observed',
     cases: { 'if the connections only cause a warning': 'WARNING' },
     when: 'connections through the VIP fail; the real servers were asked directly as well',
     variants: {

@@ -6,7 +6,6 @@ export const tcpRules = {
   mismatch: {
     ...wrongAnswer,
     state: 'WARNING',
-    basis: 'observed',
     stateOption: '-M',
     when: 'with --tcp or --udp: the answer differs from the expected one (-M sets the state)',
   },

@@ -6,7 +6,6 @@ export const tlsRules = {
   'certificate-untrusted': {
     ...wrongAnswer,
     state: 'CRITICAL',
-    basis: 'observed',
     traits: ['certificate'],
     when: 'the certificate is not valid for this server: wrong name, unknown issuer or wrong date',
   },

@@ -6,7 +6,6 @@ export const udpRules = {
   'wrong-source': {
     ...noService,
     state: 'CRITICAL',
-    basis: 'observed',
     cases: { 'if few connections fail': 'WARNING' },
     traits: ['no answer'],
     when: 'over UDP: the answer comes from another address or port than the one that was asked',
@@ -15,7 +14,6 @@ export const udpRules = {
     ...noService,
     clients: 'slow',
     state: 'WARNING',
-    basis: 'observed',
     when: 'over UDP: several --connections, and more than a tenth of them, had to send their datagram again',
   },
   unconfirmed: {

@@ -1,4 +1,5 @@
 import type { RuleId, Rules } from '../../../core/rule.ts'
+import { cannotTell } from '../../../core/rule.ts'
 import { declareValues } from '../../../core/values.ts'
 import { pingRules } from '../../vip-ping/rules.ts'
 import { noService } from '../connection/rules.ts'
@@ -25,12 +26,10 @@ export const vipRules = {
     ...noService,
     clients: 'some fail',
     state: 'range',
-    basis: 'observed',
     when: 'some of the --connections fail',
   },
   'asked-itself': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...cannotTell,
     when: 'this host has the VIP itself, so its own connections do not show what clients get',
     reads: ['connections', 'ip address', 'ip_vs table'],
   },
