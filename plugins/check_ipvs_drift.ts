@@ -17,8 +17,7 @@ export const check: Check = {
       options: driftOptions,
       positional: 'virtual-server',
       declined: {
-        '-H': 'the check reads the kernel of its own host: run it on the director through NRPE or ssh',
-        '--hostname':
+        '-H --hostname':
           'the check reads the kernel of its own host: run it on the director through NRPE or ssh',
         '-p': 'use --virtual-server VIP:PORT to select a virtual server',
       },

@@ -17,10 +17,8 @@ export const check: Check = {
       options: configOptions,
       positional: 'config',
       declined: {
-        '-H': 'the check reads files of its own host: run it on the director through NRPE or ssh',
-        '--hostname': 'the check reads files of its own host: run it on the director through NRPE or ssh',
-        '-w': 'this check has no thresholds, use --state RULE=STATE',
-        '-c': 'this check has no thresholds, use --state RULE=STATE',
+        '-H --hostname': 'the check reads files of its own host: run it on the director through NRPE or ssh',
+        '-w -c': 'this check has no thresholds, use --state RULE=STATE',
       },
       examples: [
         {

@@ -1,5 +1,6 @@
 import { basename } from 'node:path'
 import { siteFolder } from '../lib/cluster/site/file/site-folder.ts'
+import type { Check } from '../lib/runtime/check.ts'
 import { main, mayColour, ownProcess } from '../lib/runtime/main.ts'
 import { world } from '../lib/runtime/real-probes.ts'
 import { type Result, unknownCheck } from '../lib/runtime/run.ts'
@@ -49,9 +50,13 @@ function helpLast(words: readonly string[]): readonly string[] {
   return first === 'help' && second !== undefined ? [second, '--help', ...rest] : words
 }
 
+function loadChecks(): Promise<Check[]> {
+  return Promise.all(Object.values(registry).map(load => load()))
+}
+
 async function list(word: string | undefined): Promise<Result> {
   const { describeProgram } = await import('../lib/commands/help/program.ts')
-  return describeProgram(word, await Promise.all(Object.values(registry).map(load => load())))
+  return describeProgram(word, await loadChecks())
 }
 
 async function status(words: readonly string[], signal: AbortSignal): Promise<Result> {
@@ -71,7 +76,7 @@ async function diff(words: readonly string[], signal: AbortSignal): Promise<Resu
 
 async function setup(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runSetup } = await import('../lib/commands/setup/command.ts')
-  const checks = await Promise.all(Object.values(registry).map(load => load()))
+  const checks = await loadChecks()
   return runSetup(words, signal, { checks, loaders: parts, probes: world })
 }
 
@@ -82,12 +87,12 @@ async function init(words: readonly string[], signal: AbortSignal): Promise<Resu
 
 async function explain(words: readonly string[]): Promise<Result> {
   const { explain } = await import('../lib/commands/explain/explain.ts')
-  return explain(words, await Promise.all(Object.values(registry).map(load => load())))
+  return explain(words, await loadChecks())
 }
 
 async function objects(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runObjects } = await import('../lib/commands/objects/objects.ts')
-  const checks = await Promise.all(Object.values(registry).map(load => load()))
+  const checks = await loadChecks()
   return runObjects(words, signal, { checks, runCheck, probes: world, colour: mayColour() })
 }
 
@@ -108,7 +113,7 @@ async function tryScript(words: readonly string[], signal: AbortSignal): Promise
 
 async function sshSetup(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runSshSetup } = await import('../lib/commands/ssh/setup.ts')
-  const checks = await Promise.all(Object.values(registry).map(load => load()))
+  const checks = await loadChecks()
   return runSshSetup(words, signal, { checks, probes: world })
 }
 

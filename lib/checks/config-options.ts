@@ -1,3 +1,6 @@
+import { parseAddress } from '../core/address.ts'
+import { type Range, warnsFirst } from '../core/range.ts'
+import { type CommonValues, chosenFamily } from '../runtime/cli/common.ts'
 import { flag, type Kind, many, type Single, single } from '../runtime/cli/option.ts'
 import { file, text } from '../runtime/cli/option-types.ts'
 
@@ -76,3 +79,26 @@ export const noKeepalivedOption = (section: string) =>
     section,
     since: '0.13.0',
   })
+
+/** The usage error if an address contradicts -4 or -6. Host names pass. */
+export function checkFamily(
+  option: string,
+  hosts: readonly string[],
+  options: CommonValues,
+): string | undefined {
+  const family = chosenFamily(options)
+  const other = hosts.find(each => family !== undefined && (parseAddress(each)?.family ?? family) !== family)
+  return other && `${option}: ${other} is not an IPv${family} address, but -${family} is given`
+}
+
+/** The usage error if CRITICAL would come before WARNING. @param kind `up` for --up-warning; undefined for -w */
+export function checkOrder(
+  warning: Range | undefined,
+  critical: Range | undefined,
+  kind?: string,
+): string | undefined {
+  if (warning === undefined || critical === undefined || warnsFirst(warning, critical)) return undefined
+  return kind === undefined
+    ? '-w must not be looser than -c'
+    : `--${kind}-warning must not be looser than --${kind}-critical`
+}

@@ -93,3 +93,35 @@ export function familyOf(address: string): 4 | 6 {
 export function isOfLoopback(address: string): boolean {
   return address.startsWith('127.') || address === '::1'
 }
+
+/** The prefix length of a single address. */
+export function fullLength(address: string): 32 | 128 {
+  return familyOf(address) === 4 ? 32 : 128
+}
+
+type WithAddresses = readonly { readonly address: string }[]
+
+export function addressesOf(all: WithAddresses): string[] {
+  return all.map(({ address }) => address)
+}
+
+/** The addresses of all VIPs of these VRRP instances. */
+export function vipsOf(instances: readonly { readonly vips: WithAddresses }[]): string[] {
+  return instances.flatMap(({ vips }) => addressesOf(vips))
+}
+
+/** The addresses on all these interfaces. */
+export function ownAddressesOf(interfaces: readonly { readonly addresses?: WithAddresses }[]): string[] {
+  return interfaces.flatMap(({ addresses = [] }) => addressesOf(addresses))
+}
+
+/** Reads `192.0.2.0/24`. An address is a network of its own. */
+export function parseNetwork(
+  text: string,
+): { readonly network: string; readonly prefix: number } | undefined {
+  const [, written = '', digits] = /^([^/]*)(?:\/(\d{1,3}))?$/.exec(text) ?? []
+  const address = parseAddress(written)
+  const bits: number = address?.family === 4 ? 32 : 128
+  const prefix: number = Number(digits ?? bits)
+  return address === undefined || prefix > bits ? undefined : { network: address.text, prefix }
+}

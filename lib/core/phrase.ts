@@ -65,6 +65,7 @@ export function placeholder(of: Exclude<Placeholder['of'], 'address'>, text: str
 }
 
 export const thisHost = placeholder('host', 'this host')
+export const thisDirector = placeholder('host', 'this director')
 export const askingHost = placeholder('asker', 'this host')
 
 /** An address that `lvs-checks status` may know the name of. @param text the address with a port */

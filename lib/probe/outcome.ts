@@ -61,6 +61,11 @@ export function failure(kind: FailureKind, text: string, hint?: Hint, connection
   }
 }
 
+/** The value, for callers that treat a failure like a missing answer. */
+export function valueIfOk<T>(outcome: Outcome<T> | undefined): T | undefined {
+  return outcome?.ok ? outcome.value : undefined
+}
+
 /** @param what the subject with its verb: `the headers exceed` */
 export function overLimit(what: string, limit: string, connection?: ConnectionFacts): Failure {
   return failure('over-limit', `${what} the check's limit of ${limit}`, undefined, connection)

@@ -14,7 +14,7 @@ import {
 import { readLocalAddresses } from '../../probe/host/local-addresses.ts'
 import { readNetwork } from '../../probe/host/processes.ts'
 import { netFolder } from '../../probe/host/sources.ts'
-import { type Outcome, success } from '../../probe/outcome.ts'
+import { type Outcome, success, valueIfOk } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { readSettled } from '../../probe/second-look.ts'
 import { kernelTable, lacksKeepalived, leavesTableToOthers, noKeepalived } from '../other-servers/find.ts'
@@ -127,7 +127,7 @@ async function readBoth(options: DriftOptions, probes: Probes, deadline: Deadlin
   }
   // The located process may belong to another file, and a hint must never end that one.
   const own = await findKeepalivedOf(located.value, options['pid-file'], value.global, probes)
-  const running = own.ok ? own.value.running : undefined
+  const running = valueIfOk(own)?.running
   const manager = findManager(located.value, value.global, running)
   const table = await readLiveTable(options, located.value, value, probes, deadline)
   if (!table.ok) return { config, manager, expected: success(value), table }

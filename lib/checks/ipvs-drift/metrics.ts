@@ -1,4 +1,4 @@
-import type { Metric } from '../../core/metric.ts'
+import { countMetric, type Metric, sum } from '../../core/metric.ts'
 import { countPairs, countUp, type Drift, isHealthy, type ServiceDrift } from './compare/compare.ts'
 import type { TableFacts } from './facts.ts'
 import { nameService } from './names.ts'
@@ -15,19 +15,20 @@ export function metricsOf(
   options: DriftOptions,
 ): Metric[] {
   const servers = sum(services, countServers)
-  const count = (label: string, value: number): Metric => ({ label, value, unit: '', min: 0 })
   const connectionsOf = (drifts: readonly ServiceDrift[], prefix = '') => {
     // ipvsadm -Sn shows no connections.
     if (table.source === 'save') return []
     const found = drifts.flatMap(drift => drift.found?.servers ?? [])
     const total = (kind: 'active' | 'inactive') => sum(found, server => server[kind] ?? 0)
-    return (['active', 'inactive'] as const).map(kind => count(`${prefix}${kind}_connections`, total(kind)))
+    return (['active', 'inactive'] as const).map(kind =>
+      countMetric(`${prefix}${kind}_connections`, total(kind)),
+    )
   }
   return [
-    count('virtual_servers', services.length),
-    count('real_servers', servers),
-    { ...count('real_servers_up', sum(services, countUp)), max: servers },
-    count('differences', sum(services, countDifferences) + strays.length + globals),
+    countMetric('virtual_servers', services.length),
+    countMetric('real_servers', servers),
+    { ...countMetric('real_servers_up', sum(services, countUp)), max: servers },
+    countMetric('differences', sum(services, countDifferences) + strays.length + globals),
     ...connectionsOf(services),
     ...(options['per-service'] ? services : []).flatMap(drift => {
       const name = nameService(drift.expected.service)
@@ -62,8 +63,4 @@ function countDifferences(drift: ServiceDrift): number {
   const isSorry = sorry !== undefined && sorry.weight > 0
   const ofSorry = sorryDifferences.length + (isSorry ? 1 : 0)
   return sum(pairs, pair => pair.differences.length) + strays.length + differences.length + ofSorry
-}
-
-export function sum<T>(items: readonly T[], of: (item: T) => number): number {
-  return items.reduce((total, item) => total + of(item), 0)
 }

@@ -1,6 +1,6 @@
-import { parseAddress } from '../../core/address.ts'
+import { parseAddress, parseNetwork } from '../../core/address.ts'
 import { type Endpoint, parseEndpoint } from '../../core/endpoint.ts'
-import { alerts, parseDecimal, parseRange, type Range, warnsFirst } from '../../core/range.ts'
+import { alerts, parseDecimal, parseRange, type Range } from '../../core/range.ts'
 import type { Service } from '../../core/service.ts'
 import { isInSubnet } from '../../core/subnet.ts'
 import { familyIdle, type Given } from '../../runtime/cli/common.ts'
@@ -8,6 +8,7 @@ import type { Idle } from '../../runtime/cli/idle.ts'
 import { flag, type Kind, many, single, withDefault } from '../../runtime/cli/option.ts'
 import { address, file, percentRange, range } from '../../runtime/cli/option-types.ts'
 import {
+  checkOrder,
   configDefault,
   configFile,
   configIdOption,
@@ -35,13 +36,6 @@ export const serviceFilter: Kind<ServiceFilter> = {
     return endpoint !== undefined && parseAddress(endpoint.host) !== undefined ? endpoint : undefined
   },
   advise: address.advise,
-}
-
-function parseNetwork(words: string): ServiceFilter | undefined {
-  const [, text = '', bits] = /^([^/]+)\/(\d{1,3})$/.exec(words) ?? []
-  const [network, prefix] = [parseAddress(text), Number(bits)]
-  if (network === undefined || prefix > (network.family === 4 ? 32 : 128)) return undefined
-  return { network: network.text, prefix }
 }
 
 /** As a range, `2` means "at most 2". That would stay OK while the real servers fail. */
@@ -217,15 +211,10 @@ export function validateDrift(options: DriftOptions): string | undefined {
   if (options['no-health-checks'] && options['run-scripts']) {
     return 'use only one of --no-health-checks and --run-scripts'
   }
-  if (critical !== undefined && !warnsFirst(warning, critical)) {
-    return '-w must not be looser than -c'
-  }
-  for (const kind of ['up', 'connections', 'server-connections'] as const) {
-    const [first, second] = [options[`${kind}-warning`], options[`${kind}-critical`]]
-    if (first !== undefined && second !== undefined && !warnsFirst(first, second))
-      return `--${kind}-warning must not be looser than --${kind}-critical`
-  }
-  return undefined
+  const ofKinds = (['up', 'connections', 'server-connections'] as const).map(kind =>
+    checkOrder(options[`${kind}-warning`], options[`${kind}-critical`], kind),
+  )
+  return checkOrder(warning, critical) ?? ofKinds.find(Boolean)
 }
 
 /** True if --virtual-server and --ignore select this virtual server. */

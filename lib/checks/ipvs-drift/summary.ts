@@ -1,8 +1,9 @@
 import { type Finding, group, state } from '../../core/finding.ts'
+import { sum } from '../../core/metric.ts'
 import { count } from '../../core/text.ts'
 import { countUp, isAsConfigured, type ServerPair, type ServiceDrift } from './compare/compare.ts'
 import type { TableFacts } from './facts.ts'
-import { countServers, sum } from './metrics.ts'
+import { countServers } from './metrics.ts'
 import { describeUp, nameService, placeOf } from './names.ts'
 
 /**

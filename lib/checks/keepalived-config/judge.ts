@@ -1,5 +1,5 @@
 import { type Finding, group, levelOf, state } from '../../core/finding.ts'
-import type { Metric } from '../../core/metric.ts'
+import { countMetric, type Metric, sum } from '../../core/metric.ts'
 import type { Level } from '../../core/state.ts'
 import { count } from '../../core/text.ts'
 import { describeUnmatched } from '../../runtime/cli/idle.ts'
@@ -56,14 +56,13 @@ function metricsOf(reading: ConfigReading, findings: readonly Finding[]): Metric
   // One finding stands for all omitted remarks of a rule.
   const countOf = (expected: Level) =>
     findings.filter(each => levelOf(each) === expected).length +
-    Object.entries(reading.omitted).reduce(
-      (sum, [rule, number]) => sum + (stateOf(rule as ConfigRuleId) === expected ? number - 1 : 0),
-      0,
+    sum(Object.entries(reading.omitted), ([rule, number]) =>
+      stateOf(rule as ConfigRuleId) === expected ? number - 1 : 0,
     )
   const { files, lines, instances, virtualServers, realServers } = reading
   const problems: number[] = (['CRITICAL', 'WARNING', 'advice'] as const).map(countOf)
   const values: number[] = [...problems, files, lines, instances, virtualServers, realServers]
-  return labels.map((label, at) => ({ label, value: values[at], unit: '', min: 0 }))
+  return labels.map((label, at) => countMetric(label, values[at]))
 }
 
 const labels = [

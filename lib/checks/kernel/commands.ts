@@ -1,4 +1,4 @@
-import { type Action, fix, look } from '../../core/action.ts'
+import { type Action, type Command, cutting, fix, look } from '../../core/action.ts'
 import { familyOf } from '../../core/address.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { sysctlName } from '../../parsers/host/arp-settings.ts'
@@ -43,3 +43,12 @@ export function ipFor(address: string): string {
 
 /** SNAT of IPVS needs both: the value 1, and a rule. */
 export const showSnat: string = 'sysctl net.ipv4.vs.conntrack; iptables -t nat -S POSTROUTING'
+
+/** A command that deletes a route, with the warning about its users. */
+export function cuttingRoute(command: string): Command {
+  return cutting(command, 'any service that needs this route')
+}
+
+export function checkCable(command: string): Action {
+  return look('Check the cable and the switch port', command)
+}

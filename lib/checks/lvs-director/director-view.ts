@@ -1,5 +1,5 @@
 import { type Action, look } from '../../core/action.ts'
-import { familyOf, isOfLoopback } from '../../core/address.ts'
+import { addressesOf, familyOf, isOfLoopback, vipsOf } from '../../core/address.ts'
 import { describeAge } from '../../core/days.ts'
 import { type About, joinAbout } from '../../core/finding.ts'
 import { type Phrase, say } from '../../core/phrase.ts'
@@ -9,6 +9,7 @@ import { isInSubnet } from '../../core/subnet.ts'
 import type { Values } from '../../core/values.ts'
 import type { Trouble } from '../../parsers/log/event.ts'
 import type { Keepalived } from '../../probe/host/keepalived-process.ts'
+import { valueIfOk } from '../../probe/outcome.ts'
 import { findScript, type NotifyScript } from '../standby-script.ts'
 import { findLoaded, findStartTime, type Loaded } from './daemon/config-loaded.ts'
 import type { ExpectedFacts, ExpectedInstance, LocalFacts, NetworkFacts } from './facts.ts'
@@ -24,7 +25,7 @@ import {
   type VipRole,
 } from './roles/vip-locations.ts'
 import type { softerCases } from './softer-cases.ts'
-import { addressesOf, type LastRole, vipsOf } from './words.ts'
+import type { LastRole } from './words.ts'
 
 /** The facts, and what several rules conclude from them. */
 export interface DirectorView {
@@ -62,10 +63,10 @@ export interface InstanceView {
 }
 
 export function viewDirector(facts: LocalFacts, options: DirectorOptions): DirectorView {
-  const expected = facts.expected.ok ? facts.expected.value : undefined
-  const keepalived = facts.keepalived.ok ? facts.keepalived.value.running : undefined
-  const network = facts.network.ok ? facts.network.value : undefined
-  const log = facts.log?.ok === true ? facts.log.value : undefined
+  const expected = valueIfOk(facts.expected)
+  const keepalived = valueIfOk(facts.keepalived)?.running
+  const network = valueIfOk(facts.network)
+  const log = valueIfOk(facts.log)
   const started = findStartTime(facts)
   return {
     facts,

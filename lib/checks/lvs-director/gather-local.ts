@@ -1,3 +1,4 @@
+import { addressesOf } from '../../core/address.ts'
 import { listDroppableScripts } from '../../parsers/keepalived/vrrp/dropped-scripts.ts'
 import { unseenConfig } from '../../parsers/log/complaints.ts'
 import type { LogLine } from '../../parsers/log/event.ts'
@@ -13,7 +14,7 @@ import {
 import { addUnstarted } from '../../probe/host/keepalived-manager.ts'
 import { readUptime } from '../../probe/host/processes.ts'
 import { readLastReload } from '../../probe/host/systemd.ts'
-import { type Outcome, success } from '../../probe/outcome.ts'
+import { type Outcome, success, valueIfOk } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { readSettled } from '../../probe/second-look.ts'
 import { findLosses } from '../kernel/losses.ts'
@@ -44,7 +45,7 @@ import { gatherOwnVips, gatherRoles } from './roles/gather/roles.ts'
 import { askSenders } from './roles/gather/senders.ts'
 import { findElsewhere, findStoppedPrograms, findStuck } from './roles/gather/troubles.ts'
 import { addRunning, renameVmacs } from './running/gather.ts'
-import { addressesOf, countServers } from './words.ts'
+import { countServers } from './words.ts'
 
 /** Milliseconds until keepalived has ended. */
 const settling = 1_000
@@ -93,7 +94,7 @@ async function readLocal(
     ? await gatherWithoutKeepalived(isPrivileged, probes, deadline)
     : await gatherExpected(located, isPrivileged, probes, deadline)
   const expected = await renameVmacs(written, probes, deadline)
-  const known = expected.ok ? expected.value : undefined
+  const known = valueIfOk(expected)
   const firewall: FirewallFacts = isPrivileged
     ? await readPacketFilter(options.firewall, known === undefined || usesIpv6(known), probes, deadline)
     : 'not asked'
@@ -101,7 +102,7 @@ async function readLocal(
     ? await findKeepalivedOf(located.value, pidFile, read?.model.global, probes)
     : await findKeepalived({ pidFile }, probes)
   const [uptime, now] = [await readUptime(probes), deadline.today()]
-  const running = keepalived.ok ? keepalived.value.running : undefined
+  const running = valueIfOk(keepalived)?.running
   const managed = located.ok ? findManager(located.value, read?.model.global, running) : undefined
   const manager =
     keepalived.ok && running === undefined ? await addUnstarted(managed, probes, deadline) : managed
@@ -169,7 +170,7 @@ async function readLocal(
   const restless = log?.ok === true ? addressesOf(log.value.restless) : []
   const roles = log?.ok === true ? log.value.instances : []
   const takeovers = roles.flatMap(({ last }) => (last?.to === 'MASTER' ? last.time : []))
-  const localServers = network.ok ? network.value.localServers : undefined
+  const localServers = valueIfOk(network)?.localServers
   const request = { vips, localServers, isPrivileged, restless, takeovers, skipsCables: options['no-ping'] }
   const path =
     found === undefined || known === undefined || table === 'unseen'

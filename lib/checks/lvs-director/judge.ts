@@ -2,6 +2,7 @@ import { spellHint } from '../../core/action.ts'
 import { type Finding, group } from '../../core/finding.ts'
 import { count } from '../../core/text.ts'
 import type { Manager } from '../../probe/host/keepalived-manager.ts'
+import { valueIfOk } from '../../probe/outcome.ts'
 import { describeUnmatched } from '../../runtime/cli/idle.ts'
 import { fitHints } from '../fit-hints.ts'
 import { describeConfig, judgeConfig } from './daemon/judge/config.ts'
@@ -31,7 +32,7 @@ export function judgeDirector(facts: DirectorFacts, options: DirectorOptions): F
 }
 
 function findManager({ manager, log }: LocalFacts): Manager | undefined {
-  const logNamespace = log?.ok === true ? log.value.namespace : undefined
+  const logNamespace = valueIfOk(log)?.namespace
   return logNamespace === undefined ? manager : { unit: 'keepalived.service', ...manager, logNamespace }
 }
 

@@ -1,9 +1,10 @@
-import { type Range, warnsFirst } from '../../core/range.ts'
+import type { Range } from '../../core/range.ts'
 import { families, type Given } from '../../runtime/cli/common.ts'
 import { type Idle, isGiven } from '../../runtime/cli/idle.ts'
 import { flag, type Kind, many, type Option, single } from '../../runtime/cli/option.ts'
 import { duration, file, host, percentRange, port, range } from '../../runtime/cli/option-types.ts'
 import {
+  checkOrder,
   configDefault,
   configFile,
   configIdOption,
@@ -182,9 +183,8 @@ export function validateDirector(options: DirectorOptions): string | undefined {
   if (options.log !== undefined && options['no-log']) return 'use only one of --log and --no-log'
   for (const kind of ['errors', 'transitions', 'conntrack'] as const) {
     const { warning, critical } = limitsOf(kind, options)
-    if (critical !== undefined && !warnsFirst(warning, critical)) {
-      return `--${kind}-warning must not be looser than --${kind}-critical`
-    }
+    const problem = checkOrder(warning, critical, kind)
+    if (problem !== undefined) return problem
   }
   const names = options.role.map(({ instance }) => instance ?? 'the role of all instances')
   const twice = names.find((name, at) => names.indexOf(name) !== at)

@@ -1,12 +1,12 @@
 import { type Command, cutting, daemon, joinCommands, repeatFor } from '../../core/action.ts'
-import { familyOf } from '../../core/address.ts'
+import { addressesOf, familyOf, fullLength } from '../../core/address.ts'
 import { describeAge } from '../../core/days.ts'
 import { groupAlike } from '../../core/group-alike.ts'
 import { hostAt, listPhrases, type Phrase, say } from '../../core/phrase.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { joinWords, plural } from '../../core/text.ts'
 import type { VrrpState } from '../../parsers/log/event.ts'
-import type { ExpectedFacts, ExpectedInstance, ExpectedVip, HeldVip } from './facts.ts'
+import type { ExpectedFacts, ExpectedVip, HeldVip } from './facts.ts'
 import type { VipLocation } from './roles/vip-locations.ts'
 
 export interface LastRole {
@@ -18,14 +18,6 @@ export interface LastRole {
 /** `VI_1 has been MASTER for 5 min, according to the log` */
 export function describeLastRole(instance: string, { role, seconds }: LastRole): string {
   return `${instance} has been ${role === 'FAULT' ? 'in FAULT state' : role} for ${describeAge(seconds)}, according to the log`
-}
-
-export function addressesOf(all: readonly { readonly address: string }[]): string[] {
-  return all.map(({ address }) => address)
-}
-
-export function vipsOf(instances: readonly ExpectedInstance[]): string[] {
-  return instances.flatMap(({ vips }) => addressesOf(vips))
 }
 
 export function nameAddresses(holdings: readonly HeldVip[]): string {
@@ -77,7 +69,7 @@ export function repeatForVips<Vip extends Pick<ExpectedVip, 'address' | 'prefix'
   vips: readonly Vip[],
   write: (vip: Vip, word: string) => string,
 ): string {
-  const spell = ({ address, prefix }: Vip) => `${address}/${prefix ?? (familyOf(address) === 6 ? 128 : 32)}`
+  const spell = ({ address, prefix }: Vip) => `${address}/${prefix ?? fullLength(address)}`
   const alike = groupAlike(vips, each => write(each, ''))
   return joinCommands(alike.map(same => repeatFor(same.map(spell), word => write(same[0], word))))
 }

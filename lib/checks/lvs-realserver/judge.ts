@@ -1,5 +1,6 @@
 import { familyOf } from '../../core/address.ts'
 import type { Finding } from '../../core/finding.ts'
+import { valueIfOk } from '../../probe/outcome.ts'
 import { judgeLosses } from '../kernel/judge.ts'
 import { isFullyRead } from '../packet-filter/facts.ts'
 import { isAwaited, isBalancedHere, judgeDirectorLoop, spareClients } from './also-director/judge.ts'
@@ -42,7 +43,7 @@ function judgeLocal(facts: LocalFacts, options: RealServerOptions): Finding {
   const { targets, gateways, standbyScript } = expected.value
   if (targets.length === 0 && standbyScript !== undefined) return reportStandby(facts, standbyScript)
   if (targets.length === 0) return reportLimits(facts, expected.value)[0] ?? reportNoEntry(facts)
-  const sockets = facts.sockets?.ok === true ? facts.sockets.value : undefined
+  const sockets = valueIfOk(facts.sockets)
   const ports = sockets === undefined ? [] : findListening(targets, sockets)
   const vips = listVips(targets, facts)
   // Without IPv6, or after lo was down, no IPv6 VIP can be here: that is one problem.

@@ -1,10 +1,8 @@
-import { parseAddress } from '../../core/address.ts'
-import { warnsFirst } from '../../core/range.ts'
-import { chosenFamily, families, type Given } from '../../runtime/cli/common.ts'
+import { families, type Given } from '../../runtime/cli/common.ts'
 import { type Idle, isGiven } from '../../runtime/cli/idle.ts'
 import { flag, many, single, withDefault } from '../../runtime/cli/option.ts'
 import { address, choice, file, host, integer, interfaceName, text } from '../../runtime/cli/option-types.ts'
-import { checkConfigId, configOptionsFor } from '../config-options.ts'
+import { checkConfigId, checkFamily, checkOrder, configOptionsFor } from '../config-options.ts'
 import { configOptions } from '../keepalived-config/options.ts'
 import { firewallOption } from '../packet-filter/option.ts'
 import { path, statusTexts } from '../vip-service/option-types.ts'
@@ -201,11 +199,8 @@ function validateLocal(options: RealServerOptions): string | undefined {
     return '--method requires --vip VIP: with --config, the file contains the method'
   if (gateway.length > 0 && !isNat && config === undefined)
     return '--gateway requires --method NAT: with DR and TUN, answers do not return through the director'
-  const family = chosenFamily(options)
-  const other = vip.find(each => family !== undefined && parseAddress(each)?.family !== family)
-  if (other !== undefined) return `--vip: ${other} is not an IPv${family} address, but -${family} is given`
-  const isLate = warning?.some(
-    (range, at) => critical?.[at] !== undefined && !warnsFirst(range, critical[at]),
+  return (
+    checkFamily('--vip', vip, options) ??
+    warning?.map((range, at) => checkOrder(range, critical?.[at])).find(Boolean)
   )
-  return isLate === true ? '-w must not be looser than -c' : undefined
 }

@@ -1,11 +1,12 @@
-import { familyOf } from '../../core/address.ts'
+import { addressesOf, familyOf } from '../../core/address.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import { type Finding, group, metricsOf, state } from '../../core/finding.ts'
 import { groupAlike } from '../../core/group-alike.ts'
-import type { Metric } from '../../core/metric.ts'
+import { countMetric, type Metric } from '../../core/metric.ts'
 import { type CheckedVip, mostChecked, type Observed } from '../../core/observed.ts'
 import { joinPhrases, type Phrase, say, spell } from '../../core/phrase.ts'
 import { count, joinWords, withVerb } from '../../core/text.ts'
+import { valueIfOk } from '../../probe/outcome.ts'
 import { describePacketFilter } from '../packet-filter/words.ts'
 import { listUnfiltered } from './arp/exposure.ts'
 import type { LocalFacts, Target } from './facts.ts'
@@ -32,7 +33,7 @@ interface Judged {
 export function summarize(judged: Judged): Finding {
   const { facts, targets, vips, ports, load, usesGatewayVip, notes, problems, passed } = judged
   const hasRoutes = vips.every(({ route }) => route !== 'unknown')
-  const sockets = facts.sockets?.ok === true ? facts.sockets.value : undefined
+  const sockets = valueIfOk(facts.sockets)
   const active = vips.filter(isReceived).length
   const notOnLo = vips.filter(vip => isReceived(vip) && !locateVip(vip).interfaces.includes('lo')).length
   const open = ports.filter(({ isOpen }) => isOpen).length
@@ -97,10 +98,6 @@ function listChecked(targets: readonly Target[]): CheckedVip[] {
   })
 }
 
-function countMetric(label: string, value: number | undefined): Metric {
-  return { label, value, unit: '', min: 0 }
-}
-
 function describeVip(vip: Vip, ports: readonly Listening[]): string {
   const methods = [...new Set(vip.targets.map(({ method }) => method))].join(' and ')
   const own = ports
@@ -114,7 +111,7 @@ function describeVip(vip: Vip, ports: readonly Listening[]): string {
 
 function describeLocations(vips: readonly Vip[]): Phrase[] {
   return groupAlike(vips, vip => JSON.stringify(locateVip(vip))).map(
-    same => say`${withVerb(same.map(({ address }) => address))} ${describeLocation(locateVip(same[0]))}`,
+    same => say`${withVerb(addressesOf(same))} ${describeLocation(locateVip(same[0]))}`,
   )
 }
 

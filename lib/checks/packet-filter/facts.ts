@@ -1,6 +1,6 @@
 import { type Action, fix } from '../../core/action.ts'
 import type { FirewallReading } from '../../probe/host/firewall-reading.ts'
-import { type Failure, failure, type Outcome } from '../../probe/outcome.ts'
+import { type Failure, failure, type Outcome, valueIfOk } from '../../probe/outcome.ts'
 
 export type FirewallFacts = Outcome<FirewallReading> | 'not asked'
 
@@ -9,6 +9,11 @@ export type FirewallFacts = Outcome<FirewallReading> | 'not asked'
  * `possible`: nothing shows that it has none.
  */
 export type UnreadRules = 'likely' | 'possible'
+
+/** undefined if the check has not read the packet filter. */
+export function readingOf(firewall: FirewallFacts | undefined): FirewallReading | undefined {
+  return firewall === 'not asked' ? undefined : valueIfOk(firewall)
+}
 
 export function isFullyRead(firewall: FirewallFacts): boolean {
   return firewall !== 'not asked' && firewall.ok && firewall.value.gap === undefined

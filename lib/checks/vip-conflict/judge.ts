@@ -1,7 +1,7 @@
 import { type Finding, group, state } from '../../core/finding.ts'
 import type { Gap } from '../../core/gap.ts'
 import { groupAlike } from '../../core/group-alike.ts'
-import type { Metric } from '../../core/metric.ts'
+import { countMetric, type Metric } from '../../core/metric.ts'
 import { type Phrase, say, spell, thisHost } from '../../core/phrase.ts'
 import { count, plural, withVerb } from '../../core/text.ts'
 import { macsOf } from '../../parsers/arp/round.ts'
@@ -146,8 +146,8 @@ function metricsFor(vip: VipFacts, all: readonly AskedVip[], prefix: string): Me
   const round = vip.rounds?.at(-1)
   const time = round?.answers[0]?.time
   return [
-    { label: `${prefix}holders`, value: asked && countHolders(asked), unit: '', min: 0 },
-    { label: `${prefix}replies`, value: round?.replies, unit: '', min: 0 },
+    countMetric(`${prefix}holders`, asked && countHolders(asked)),
+    countMetric(`${prefix}replies`, round?.replies),
     ...(time === undefined ? [] : [{ label: `${prefix}time`, value: time, unit: 'ms' as const, min: 0 }]),
   ]
 }

@@ -7,6 +7,7 @@ import { type Kind, many, single, withDefault } from '../../runtime/cli/option.t
 import { address, integer, interfaceName } from '../../runtime/cli/option-types.ts'
 import {
   checkConfigId,
+  checkFamily,
   configFile,
   configIdOption,
   keepalivedVersionOption,
@@ -151,10 +152,7 @@ function validateTargets(options: ConflictOptions): string | undefined {
   }
   const repeated = hostname.find((each, at) => hostname.indexOf(each) !== at)
   if (repeated !== undefined) return `-H: ${repeated} is given twice`
-  const family = chosenFamily(options)
-  const other = hostname.find(each => family !== undefined && familyOf(each) !== family)
-  if (other !== undefined) return `-H: ${other} is not an IPv${family} address, but -${family} is given`
-  return checkConfigId(options)
+  return checkFamily('-H', hostname, options) ?? checkConfigId(options)
 }
 
 function validateNames({ director, realserver, owner, config }: ConflictOptions): string | undefined {

@@ -1,5 +1,5 @@
 import { fix, look } from '../../core/action.ts'
-import { isOfLoopback, parseAddress } from '../../core/address.ts'
+import { isOfLoopback, parseAddress, vipsOf } from '../../core/address.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { quote } from '../../core/text.ts'
 import { listVipsWithoutVrrp } from '../../parsers/keepalived/services.ts'
@@ -92,9 +92,7 @@ export async function listTargets(
   if (config === undefined) return success(withoutRepeats(hostname))
   const model = await readModel(config, options['config-id'], probes, deadline)
   if (!model.ok) return model
-  const vips =
-    listVipsWithoutVrrp(model.value) ??
-    model.value.instances.flatMap(({ vips: each }) => each.map(({ address }) => address))
+  const vips = listVipsWithoutVrrp(model.value) ?? vipsOf(model.value.instances)
   const family = chosenFamily(options)
   const selected = vips.filter(each => family === undefined || parseAddress(each)?.family === family)
   if (selected.length === 0) {

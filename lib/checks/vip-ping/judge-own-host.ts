@@ -1,4 +1,5 @@
 import { type Action, elsewhere, fix, look } from '../../core/action.ts'
+import { addressesOf } from '../../core/address.ts'
 import { type About, type Extras, type Finding, metricsOf } from '../../core/finding.ts'
 import { groupAlike } from '../../core/group-alike.ts'
 import { askingHost, say } from '../../core/phrase.ts'
@@ -23,7 +24,7 @@ export function reportAskedItself(
 ): Finding {
   const devices = [...new Set(own.flatMap(each => each.interface ?? []))]
   const place = devices.length === 0 ? '' : ` (on ${joinWords(devices)})`
-  const text = say`${askingHost} has ${joinWords(own.map(({ address }) => address))} itself${place}, so ${effect}`
+  const text = say`${askingHost} has ${joinWords(addressesOf(own))} itself${place}, so ${effect}`
   const actions = [
     elsewhere(fix('Run this check on the monitoring host, not on a director or a real server')),
   ]

@@ -17,7 +17,7 @@ import type { State } from '../../core/state.ts'
 import { count } from '../../core/text.ts'
 import type { FirstHop } from '../../probe/host/first-hop.ts'
 import type { PingReply } from '../../probe/net/ping.ts'
-import type { Failure, FailureKind } from '../../probe/outcome.ts'
+import { type Failure, type FailureKind, valueIfOk } from '../../probe/outcome.ts'
 import { addressOf, type PingFacts, type TargetFacts } from './facts.ts'
 import { adviseNext, blameOwnHost, reportAskedItself, reportOwnNetwork } from './judge-own-host.ts'
 import type { PingOptions } from './options.ts'
@@ -83,7 +83,7 @@ export function judgeTarget(
   about: About,
   prefix = '',
 ): Finding {
-  const metrics = measureAnswer(answer.ok ? answer.value : undefined, thresholds, prefix)
+  const metrics = measureAnswer(valueIfOk(answer), thresholds, prefix)
   const [rta, pl] = metrics
   const name = about.host === undefined ? target : hostAt(about.host, target)
   if (!answer.ok) return judgeFailure(name, target, answer, { about, metrics })

@@ -1,11 +1,10 @@
-import { parseAddress } from '../../core/address.ts'
 import { groupAlike } from '../../core/group-alike.ts'
 import { count } from '../../core/text.ts'
-import { chosenFamily, type Given } from '../../runtime/cli/common.ts'
+import type { Given } from '../../runtime/cli/common.ts'
 import type { Idle } from '../../runtime/cli/idle.ts'
 import { flag, many, single, withDefault } from '../../runtime/cli/option.ts'
 import { host, integer } from '../../runtime/cli/option-types.ts'
-import { checkConfigId, configOptionsFor } from '../config-options.ts'
+import { checkConfigId, checkFamily, configOptionsFor } from '../config-options.ts'
 import {
   dataBytes,
   interval,
@@ -158,11 +157,7 @@ function validateTargets(options: PingOptions): string | undefined {
   const { 'min-alive': needed = 0 } = options
   if (options.config === undefined && needed > targets.length)
     return `-m ${needed} requires at least ${needed} targets`
-  const family = chosenFamily(options)
-  const other = targets.find(
-    target => family !== undefined && (parseAddress(target)?.family ?? family) !== family,
-  )
-  return other && `-H: ${other} is not an IPv${family} address, but -${family} is given`
+  return checkFamily('-H', targets, options)
 }
 
 function validatePackets({ packets, number, size, bytes, source }: PingOptions): string | undefined {

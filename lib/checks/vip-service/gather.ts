@@ -4,6 +4,7 @@ import { type Deadline, remaining, withinSeconds } from '../../probe/deadline.ts
 import type { FirstHop } from '../../probe/host/first-hop.ts'
 import { resolve } from '../../probe/net/resolve.ts'
 import type { Target } from '../../probe/net/target.ts'
+import type { Failure } from '../../probe/outcome.ts'
 import { waitAtMost } from '../../probe/pause.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { chosenFamily } from '../../runtime/cli/common.ts'
@@ -37,7 +38,7 @@ export async function askService<Attempt extends Conversation>(
 ): Promise<ServiceFacts<Attempt>> {
   const vip = { host: service.host, port: service.port, family: chosenFamily(options) }
   const listed = await listRealServers(options, service, probes, deadline)
-  if (!listed.ok) return { problem: listed, vip: [], realServers: [] }
+  if (!listed.ok) return notAsked(listed)
   // First, because a silent VIP takes all the time.
   const own = await findOwnVip(vip, service.protocol ?? 'TCP', probes, deadline)
   const total = options.connections + listed.value.length
@@ -107,4 +108,9 @@ async function lookIfSilent(
   if (address === undefined || isOfLoopback(address)) return undefined
   const { findFirstHop } = await import('../../probe/host/first-hop.ts')
   return findFirstHop(address, probes, deadline, 'this host')
+}
+
+/** The facts of a run that has failed before its first request. */
+export function notAsked(problem: Failure): ServiceFacts<never> {
+  return { problem, vip: [], realServers: [] }
 }

@@ -24,6 +24,7 @@ const withoutVerification: Idle<ServiceOptions> = {
 }
 const tlsNames = ['no-verify', 'ca-cert', 'client-cert', 'private-key'] as const
 const withoutTls = 'without TLS: use -S'
+const onCertificate = 'on the certificate: use --continue-after-certificate to check the page too'
 
 export const httpIdle: readonly Idle<HttpGiven>[] = [
   ...serviceIdle,
@@ -34,12 +35,12 @@ export const httpIdle: readonly Idle<HttpGiven>[] = [
       ...(['auth-file', 'auth-env', 'bearer-file', 'bearer-env'] as const),
       ...(['no-body', 'max-body', 'onredirect', 'max-redirs', 'extended-perfdata'] as const),
     ],
-    when: 'on the certificate: use --continue-after-certificate to check the page too',
+    when: onCertificate,
     applies: options => !asksForPage(options),
   },
   {
     options: ['http-version'],
-    when: 'on the certificate: use --continue-after-certificate to check the page too',
+    when: onCertificate,
     applies: options => !asksForPage(options) && options['http-version'] !== '2',
   },
   {

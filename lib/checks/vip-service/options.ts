@@ -3,7 +3,7 @@ import type { ProxyVersion } from '../../probe/net/proxy-header.ts'
 import type { Given } from '../../runtime/cli/common.ts'
 import { flag, many, maybe, single, type Values, withDefault } from '../../runtime/cli/option.ts'
 import { choice, endpoint, file, integer, percentRange } from '../../runtime/cli/option-types.ts'
-import { checkConfigId, configOptionsFor } from '../config-options.ts'
+import { checkConfigId, checkOrder, configOptionsFor } from '../config-options.ts'
 import { certificateDays, responseTime, tlsVersion } from './option-types.ts'
 
 /** The options that both modes of check_vip_service have. */
@@ -128,12 +128,11 @@ export function withoutTls<T extends Given<typeof serviceOptions>>(options: T): 
 
 export function checkThresholds(options: ServiceOptions): string | undefined {
   const { warning, critical, certificate } = options
-  const stray = checkConfigId(options)
-  if (stray !== undefined) return stray
-  if (warning && critical && !warnsFirst(warning, critical)) return '-w must not be looser than -c'
-  if (!warnsFirst(options['failed-warning'], options['failed-critical'])) {
-    return '--failed-warning must not be looser than --failed-critical'
-  }
+  const problem =
+    checkConfigId(options) ??
+    checkOrder(warning, critical) ??
+    checkOrder(options['failed-warning'], options['failed-critical'], 'failed')
+  if (problem !== undefined) return problem
   if (certificate !== undefined && !warnsFirst(certificate.warning, certificate.critical)) {
     return 'the days for WARNING come first and must not be fewer than those for CRITICAL, such as 30,14'
   }

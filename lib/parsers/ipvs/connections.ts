@@ -87,6 +87,13 @@ const line = new RegExp(
   'gm',
 )
 
+/** The check only reads the start of a long list. Behind the last known connection, old ones may have moved into it. */
+export function selectNew(first: readonly Connection[], second: readonly Connection[]): Connection[] {
+  const known = new Set(first.map(keyOf))
+  const end: number = second.findLastIndex(each => known.has(keyOf(each)))
+  return second.slice(0, end + 1).filter(each => !known.has(keyOf(each)))
+}
+
 /**
  * The TCP connections in `/proc/net/ip_vs_conn_sync` that this director forwards itself (ip_vs_conn_sync_seq_show in
  * ip_vs_conn.c). Ignores entries of persistence, which have no client port, and a line that is cut at the end.

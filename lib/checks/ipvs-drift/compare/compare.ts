@@ -1,4 +1,5 @@
 import { formatEndpoint } from '../../../core/endpoint.ts'
+import { sum } from '../../../core/metric.ts'
 import { formatService, type Service } from '../../../core/service.ts'
 import type { TableServer, TableService } from '../../../parsers/ipvs/table.ts'
 import type { DriftFacts, HealthFact, TableFacts } from '../facts.ts'
@@ -122,7 +123,7 @@ function isUp({ status }: ServerPair): boolean {
 }
 
 export function totalWeight({ pairs }: ServiceDrift): number {
-  return pairs.reduce((sum, { found }) => sum + (found?.weight ?? 0), 0)
+  return sum(pairs, pair => pair.found?.weight ?? 0)
 }
 
 /** Only below this does keepalived regard a quorum as lost. */

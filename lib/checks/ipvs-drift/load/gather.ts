@@ -11,7 +11,7 @@ import { askCounters, readStatistics } from '../../../probe/host/ipvs.ts'
 import { locateConfig, readLocated } from '../../../probe/host/keepalived-config.ts'
 import { readLocalAddresses, selectLocal } from '../../../probe/host/local-addresses.ts'
 import { netFolder } from '../../../probe/host/sources.ts'
-import { failure, type Outcome, success } from '../../../probe/outcome.ts'
+import { failure, type Outcome, success, valueIfOk } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { compareFacts } from '../compare/compare.ts'
 import type { DriftFacts, LoadFacts, TableFacts } from '../facts.ts'
@@ -49,7 +49,7 @@ async function readCounters(
   const isWhole: boolean = isWholeTable(options) && options.ignore.length === 0 && table.source === 'proc'
   const whole: Outcome<Forwarded> | undefined = isWhole ? await readStatistics(table.pid, probes) : undefined
   if (whole?.ok === false) noteGap('the counters of IPVS', whole, probes)
-  const total: Forwarded | undefined = whole?.ok ? whole.value : undefined
+  const total: Forwarded | undefined = valueIfOk(whole)
   if (isWhole && !options['per-service'] && !options['per-real-server']) return { total }
   const { mayAdminister } = await import('../../../probe/host/firewall.ts')
   const mayAsk: boolean = options.ipvsadm || (await mayAdminister({ ...probes, noteGap: undefined }))

@@ -1,9 +1,8 @@
-import type { Metric } from '../../../core/metric.ts'
+import { countMetric, type Metric, sum } from '../../../core/metric.ts'
 import { formatService } from '../../../core/service.ts'
 import type { Forwarded } from '../../../parsers/ipvs/statistics.ts'
 import { nameOf, type ServiceDrift } from '../compare/compare.ts'
 import type { LoadFacts, TableFacts } from '../facts.ts'
-import { sum } from '../metrics.ts'
 import { nameService } from '../names.ts'
 import type { DriftOptions } from '../options.ts'
 import { type ListedServer, listAllServers, type Reading } from './readings.ts'
@@ -53,7 +52,7 @@ export function measureLoad(
 
 /** A real server that is missing from the table keeps its labels, with weight 0. */
 function measureServer(prefix: string, { found }: ListedServer, { source }: TableFacts): Metric[] {
-  const measure = (label: string, value = 0): Metric => ({ label: prefix + label, value, unit: '', min: 0 })
+  const measure = (label: string, value = 0): Metric => countMetric(prefix + label, value)
   const weight: Metric = measure('weight', found?.weight)
   // ipvsadm -Sn shows no connections.
   if (source === 'save') return [weight]

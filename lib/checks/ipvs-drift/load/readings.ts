@@ -1,4 +1,4 @@
-import type { Metric } from '../../../core/metric.ts'
+import { countMetric, type Metric, sum } from '../../../core/metric.ts'
 import { formatService, type Service } from '../../../core/service.ts'
 import type { TableServer } from '../../../parsers/ipvs/table.ts'
 import { countUp, nameOf, type ServiceDrift } from '../compare/compare.ts'
@@ -53,7 +53,7 @@ export function listReadings(
   const ofServer = limitsOf('server-connections', options)
   const standby = load?.standby?.ok ? new Set(load.standby.value) : undefined
   const measure = (label: string, value: number | undefined, limits: Partial<Limits>): Metric => ({
-    ...{ label, value, unit: '', min: 0 },
+    ...countMetric(label, value),
     ...limits,
   })
   return services.flatMap(drift => {
@@ -87,5 +87,5 @@ export function listReadings(
 /** IPVS counts each UDP flow as inactive. With TCP, the inactive connections are not open. */
 function countConnections(service: Service, servers: readonly TableServer[]): number {
   const kind = service.kind === 'address' && service.protocol === 'UDP' ? 'inactive' : 'active'
-  return servers.reduce((total, server) => total + (server[kind] ?? 0), 0)
+  return sum(servers, server => server[kind] ?? 0)
 }

@@ -1,14 +1,14 @@
 import { formatEndpoint } from '../../../core/endpoint.ts'
+import { sum } from '../../../core/metric.ts'
 import { formatService } from '../../../core/service.ts'
 import { networkOf } from '../../../core/subnet.ts'
-import { type Connection, formatPlace } from '../../../parsers/ipvs/connections.ts'
+import { type Connection, formatPlace, selectNew } from '../../../parsers/ipvs/connections.ts'
 import { type Deadline, remaining } from '../../../probe/deadline.ts'
 import { readConnections } from '../../../probe/host/ipvs.ts'
 import { pause } from '../../../probe/pause.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { listServers, type ServiceDrift } from '../compare/compare.ts'
 import type { ShareFact, ShareFacts } from '../facts.ts'
-import { sum } from '../metrics.ts'
 import { countConnections, findSkew, type Skew } from './skew.ts'
 
 /** Milliseconds in which the check counts new connections. */
@@ -74,7 +74,7 @@ async function observe(
   const serving = unknown.filter(skew => selectOwn(skew, before).length > 0)
   if (serving.length === 0 || remaining(deadline) < 2 * watching) return grouped
   await pause(watching, deadline)
-  const fresh = selectFresh([...copies, ...before], await list())
+  const fresh = selectNew([...copies, ...before], await list())
   const later = new Map((await read()).map(drift => [formatService(drift.expected.service), drift]))
   const lasting = serving.filter(skew => isUnchanged(skew, later.get(keyOf(skew))))
   return [...grouped, ...lasting.map(skew => countFresh(skew, selectOwn(skew, fresh)))]
@@ -90,14 +90,6 @@ function selectOwn({ drift: { expected } }: Skew, connections: readonly Connecti
   const own = formatEndpoint(service.address, service.port)
   const groups = Map.groupBy(connections, ({ virtual }) => virtual)
   return [...groups].flatMap(([virtual, same]) => (formatPlace(virtual) === own ? same : []))
-}
-
-/** A long list is cut, each time at another place. So entries behind the last known one may be old. */
-function selectFresh(before: readonly Connection[], after: readonly Connection[]): Connection[] {
-  const nameOf = ({ client, port, virtual }: Connection) => `${client} ${port} ${virtual}`
-  const known = new Set(before.map(nameOf))
-  const end = after.findLastIndex(each => known.has(nameOf(each)))
-  return after.slice(0, end + 1).filter(each => !known.has(nameOf(each)))
 }
 
 /** The same real servers are idle, and have not gained a connection. */

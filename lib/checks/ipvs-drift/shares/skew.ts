@@ -1,7 +1,7 @@
+import { sum } from '../../../core/metric.ts'
 import { findLowerThreshold } from '../../../parsers/ipvs/limits.ts'
 import type { TableServer } from '../../../parsers/ipvs/table.ts'
 import type { ServerPair, ServiceDrift } from '../compare/compare.ts'
-import { sum } from '../metrics.ts'
 
 /** A real server that gets clients. */
 interface UsedServer extends ServerPair {

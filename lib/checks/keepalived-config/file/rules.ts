@@ -1,5 +1,4 @@
-import type { Rules } from '../../../core/rule.ts'
-import { cannotTell } from '../../../core/rule.ts'
+import { cannotTell, type Rules } from '../../../core/rule.ts'
 
 /** Whether the check can read the configuration. The parser has the rules for the mistakes in it. */
 export const readingRules = {

@@ -1,8 +1,8 @@
-import { placeholder } from '../../../core/phrase.ts'
+import { placeholder, thisDirector } from '../../../core/phrase.ts'
 
 /** How sentences name the two directors. */
 export const directors = {
-  own: placeholder('host', 'this director'),
+  own: thisDirector,
   peer: placeholder('peer', 'the other director'),
   other: placeholder('peer', 'the other'),
   both: placeholder('pair', 'both directors'),

@@ -1,5 +1,4 @@
-import type { Links, Rules } from '../../../core/rule.ts'
-import { cannotTell } from '../../../core/rule.ts'
+import { cannotTell, type Links, type Rules } from '../../../core/rule.ts'
 import type { Level } from '../../../core/state.ts'
 import { declareValues } from '../../../core/values.ts'
 

@@ -1,4 +1,4 @@
-import type { Outcome } from '../../../probe/outcome.ts'
+import { type Outcome, valueIfOk } from '../../../probe/outcome.ts'
 import type { ExpectedFacts, LocalFacts } from '../facts.ts'
 import type { LogFacts } from '../log/facts.ts'
 
@@ -20,10 +20,10 @@ const tolerance = 2_000
 /** @param patience seconds that a change may wait */
 export function findLoaded(facts: LoadFacts, patience: number): Loaded {
   const started = findStartTime(facts)
-  const newest = facts.expected.ok ? facts.expected.value.newest : undefined
+  const newest = valueIfOk(facts.expected)?.newest
   if (started === undefined || newest === undefined) return 'unknown'
   const { modified } = newest
-  const log = facts.log?.ok === true ? facts.log.value : undefined
+  const log = valueIfOk(facts.log)
   if (listLoads(facts).some(time => time + tolerance >= modified)) return 'yes'
   if (facts.now - modified < patience * 1000) return 'soon'
   if (facts.manager?.isCopied) return 'no'

@@ -5,7 +5,7 @@ import type { Metric } from '../../../core/metric.ts'
 import { hostAt, type Phrase, say } from '../../../core/phrase.ts'
 import { formatNumber } from '../../../core/range.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
-import { type Failure, isPeersFault } from '../../../probe/outcome.ts'
+import { type Failure, isPeersFault, valueIfOk } from '../../../probe/outcome.ts'
 import { blameOwnHost, judgeAskedVip } from '../../vip-ping/judge-own-host.ts'
 import type { DirectorOptions } from '../options.ts'
 import type { RemoteFacts } from './facts.ts'
@@ -96,7 +96,7 @@ function reportPort(name: Phrase, about: About, port: number, { kind, text }: Fa
 }
 
 function metricsOf({ ping, connection }: RemoteFacts): Metric[] {
-  const reply = ping.ok ? ping.value : undefined
+  const reply = valueIfOk(ping)
   const loss =
     reply?.sent === undefined || reply.sent === 0 ? undefined : 100 - (reply.received / reply.sent) * 100
   return [

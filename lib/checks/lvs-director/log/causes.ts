@@ -2,6 +2,7 @@ import { type Action, daemon, elsewhere, fix, look } from '../../../core/action.
 import { groupAlike } from '../../../core/group-alike.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import type { Cause } from '../../../parsers/log/event.ts'
+import { checkCable } from '../../kernel/commands.ts'
 
 /** A cause with its newest detail, and how often it happened. */
 export type Counted<T extends Cause = Cause> = T & { readonly times: number }
@@ -40,8 +41,13 @@ export function joinClauses(clauses: readonly string[]): string {
 }
 
 const readLog = daemon.log('-n 100')
+export const findCause: Action = look('Find the cause in the log', readLog)
 
-export function adviseOnCause({ kind, name = '' }: Pick<Cause, 'kind' | 'name'>, device = 'any'): Action[] {
+export function checkAdverts(device = 'any'): Action {
+  return look('Check that adverts arrive', `tcpdump -c 20 -ni ${quoteWord(device)} vrrp`)
+}
+
+export function adviseOnCause({ kind, name = '' }: Pick<Cause, 'kind' | 'name'>, device?: string): Action[] {
   // Nagios removes quotes from a notification, so a dot stands for the blank.
   const find = (block: string) => daemon.search(`grep -r -A 5 ${quoteWord(`${block}.${name}`)}`)
   switch (kind) {
@@ -53,7 +59,7 @@ export function adviseOnCause({ kind, name = '' }: Pick<Cause, 'kind' | 'name'>,
     case 'slow script':
       return [look('Find out why it is slow, or increase its timeout and interval', find('vrrp_script'))]
     case 'link':
-      return [look('Check the cable and the switch port', `ip -s link show ${quoteWord(name)}`)]
+      return [checkCable(`ip -s link show ${quoteWord(name)}`)]
     case 'process':
       return [look('Find the program, and read its log', find('track_process'))]
     case 'file':
@@ -77,10 +83,10 @@ export function adviseOnCause({ kind, name = '' }: Pick<Cause, 'kind' | 'name'>,
       return [elsewhere(look(`Find out why the priority changes. On ${name}, run`, 'check_lvs_director'))]
     case 'no adverts':
       return [
-        look('Check that adverts arrive', `tcpdump -c 20 -ni ${quoteWord(device)} vrrp`),
+        checkAdverts(device),
         elsewhere(look('On the other director, look for a cause at the same times', readLog)),
       ]
     default:
-      return [look('Find the cause in the log', readLog)]
+      return [findCause]
   }
 }

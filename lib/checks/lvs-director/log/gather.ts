@@ -1,4 +1,5 @@
 import { fix } from '../../../core/action.ts'
+import { ownAddressesOf } from '../../../core/address.ts'
 import type { LogLine, LogReading, ServerChange } from '../../../parsers/log/event.ts'
 import { entryExists } from '../../../parsers/log/existing-entries.ts'
 import type { Present } from '../../../parsers/log/fault-duration.ts'
@@ -194,7 +195,7 @@ export function listSelfAddressed(
   instances: readonly Pick<ExpectedInstance, 'name' | 'peers' | 'source'>[],
   interfaces: readonly Pick<InterfaceFacts, 'addresses'>[],
 ): ReadonlySet<string> {
-  const own = new Set(interfaces.flatMap(({ addresses = [] }) => addresses.map(({ address }) => address)))
+  const own = new Set(ownAddressesOf(interfaces))
   const found = instances.filter(({ peers = [], source }) => {
     const isOwn = (peer: string): boolean => peer === source || own.has(peer)
     return peers.some(isOwn) && !peers.every(isOwn)

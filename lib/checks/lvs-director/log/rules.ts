@@ -1,6 +1,5 @@
 import { makeReporter } from '../../../core/finding.ts'
-import type { Links, Rules } from '../../../core/rule.ts'
-import { cannotTell } from '../../../core/rule.ts'
+import { cannotTell, type Links, type Rules } from '../../../core/rule.ts'
 import { declareValues } from '../../../core/values.ts'
 
 function linkAll(links: Links, ...ids: readonly string[]): Record<string, Links> {

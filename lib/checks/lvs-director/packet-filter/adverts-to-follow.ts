@@ -1,4 +1,4 @@
-import { familyOf } from '../../../core/address.ts'
+import { addressesOf, familyOf, ownAddressesOf } from '../../../core/address.ts'
 import type { Journey } from '../../packet-filter/packet-to-follow.ts'
 import type { ExpectedInstance, NetworkFacts } from '../facts.ts'
 import { betweenDirectors, into, out } from './packets-to-follow.ts'
@@ -45,8 +45,8 @@ export function listAdverts(
 
 /** The other directors in unicast_peer. A generated file often names this director too. */
 export function listPeers(instance: ExpectedInstance, network: NetworkFacts | undefined): string[] {
-  const own = network?.interfaces.flatMap(({ addresses = [] }) => addresses.map(({ address }) => address))
-  return (instance.peers ?? []).filter(peer => peer !== instance.source && !own?.includes(peer))
+  const own = ownAddressesOf(network?.interfaces ?? [])
+  return (instance.peers ?? []).filter(peer => peer !== instance.source && !own.includes(peer))
 }
 
 export function listAdvertsFrom(senders: readonly string[], instance: ExpectedInstance): AdvertJourney[] {
@@ -63,7 +63,7 @@ export function listSources(instance: ExpectedInstance, network: NetworkFacts | 
   if (instance.source !== undefined) return [instance.source]
   const family = familyOfAdverts(instance)
   const { addresses = [] } = network?.interfaces.find(({ name }) => name === instance.interface) ?? {}
-  const own = addresses.map(({ address }) => address).filter(address => familyOf(address) === family)
+  const own = addressesOf(addresses).filter(address => familyOf(address) === family)
   if (family === 4) return own
   // A vmac has a link-local address of its own.
   const isKnown = instance.group !== undefined && instance.ownInterface === undefined

@@ -1,6 +1,5 @@
 import { makeReporter } from '../../../core/finding.ts'
-import type { Rules } from '../../../core/rule.ts'
-import { cannotTell } from '../../../core/rule.ts'
+import { cannotTell, type Rules } from '../../../core/rule.ts'
 import { declareValues } from '../../../core/values.ts'
 import type { VrrpState } from '../../../parsers/log/event.ts'
 import { softerCases } from '../softer-cases.ts'

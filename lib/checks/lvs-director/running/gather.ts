@@ -2,7 +2,7 @@ import { familyOf } from '../../../core/address.ts'
 import { formatService } from '../../../core/service.ts'
 import { readVirtualMac } from '../../../parsers/arp/mac.ts'
 import type { Interface } from '../../../parsers/host/interface.ts'
-import { type Connection, formatPlace, keyOf } from '../../../parsers/ipvs/connections.ts'
+import { type Connection, formatPlace, selectNew } from '../../../parsers/ipvs/connections.ts'
 import type { Table, TableService } from '../../../parsers/ipvs/table.ts'
 import { type Deadline, remaining } from '../../../probe/deadline.ts'
 import { readInterfaces } from '../../../probe/host/iproute.ts'
@@ -13,6 +13,7 @@ import { pause } from '../../../probe/pause.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { forFirstLook } from '../../../probe/share.ts'
 import { type Connected, watchingTime } from '../../connected-clients.ts'
+import { readingOf } from '../../packet-filter/facts.ts'
 import type { ExpectedFacts, ExpectedInstance, LocalFacts } from '../facts.ts'
 import type { RunningFacts } from './facts.ts'
 
@@ -84,7 +85,7 @@ async function seemsBlocked({
   expected,
 }: LocalFacts): Promise<boolean> {
   const { offLink = [], misplaced = [] } = network.ok ? network.value : {}
-  const { marks = [], firewall = 'not asked' } = packetFilter ?? {}
+  const { marks = [], firewall } = packetFilter ?? {}
   const signs: readonly boolean[] = [
     offLink.length + misplaced.length + (path?.settings?.notForwarding?.length ?? 0) > 0,
     [settings.forward4, settings.forward6].some(each => each?.ok && each.value === 0),
@@ -92,11 +93,12 @@ async function seemsBlocked({
     marks.some(each => !each.isSet || (each.foreign ?? each.replaced ?? each.refused) !== undefined),
   ]
   if (signs.includes(true)) return true
-  if (packetFilter === undefined || firewall === 'not asked' || !firewall.ok || !expected.ok) return false
+  const reading = readingOf(firewall)
+  if (packetFilter === undefined || reading === undefined || !expected.ok) return false
   const { listJourneys } = await import('../packet-filter/packets-to-follow.ts')
   const { follow } = await import('../../../parsers/firewall/follow.ts')
   return listJourneys(packetFilter, expected.value.instances).some(
-    ({ hooks, packet }) => follow(firewall.value.ruleset, hooks, packet) !== undefined,
+    ({ hooks, packet }) => follow(reading.ruleset, hooks, packet) !== undefined,
   )
 }
 
@@ -113,13 +115,6 @@ async function watchConnections(table: Table, probes: Probes, deadline: Deadline
     added.filter(({ client }) => !own.has(formatPlace(client))),
     table,
   )
-}
-
-/** The check only reads the start of a long list. Behind the last known connection, old ones may have moved into it. */
-export function selectNew(first: readonly Connection[], second: readonly Connection[]): Connection[] {
-  const known = new Set(first.map(keyOf))
-  const end: number = second.findLastIndex(each => known.has(keyOf(each)))
-  return second.slice(0, end + 1).filter(each => !known.has(keyOf(each)))
 }
 
 /** Counts the connections with an answer, for each virtual server and real server that answers most of them. */

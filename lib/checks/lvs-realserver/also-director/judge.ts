@@ -1,5 +1,5 @@
 import { type Action, fix, joinCommands } from '../../../core/action.ts'
-import { familyOf } from '../../../core/address.ts'
+import { addressesOf, familyOf } from '../../../core/address.ts'
 import type { Finding } from '../../../core/finding.ts'
 import { hostAt, placeholder, say } from '../../../core/phrase.ts'
 import { count, joinWords } from '../../../core/text.ts'
@@ -60,7 +60,7 @@ export function judgeDirectorLoop(vips: readonly Vip[], { director, redirects = 
     backupOnly !== 0
       ? say`backup_only has no effect on ${standby}, because the sync daemon does not run as backup`
       : say`net.ipv4.vs.backup_only is 0 on ${standby}, expected 1`
-  const text = say`${cause}: requests for ${joinWords(balanced.map(({ address }) => address))} may loop between the directors`
+  const text = say`${cause}: requests for ${joinWords(addressesOf(balanced))} may loop between the directors`
   const actions = [adviseOnLoop(director)]
   return [report('director-loop', text, { about: aboutVips(balanced), values: { backupOnly }, actions })]
 }

@@ -1,9 +1,9 @@
-import { familyOf } from '../../../core/address.ts'
+import { familyOf, fullLength } from '../../../core/address.ts'
 import { isInSubnet } from '../../../core/subnet.ts'
 import { stopsArp } from '../../../parsers/firewall/arp-rules.ts'
 import { announcesArp, answersArp, effective } from '../../../parsers/host/arp-settings.ts'
 import { interfacesOf, type LocalFacts } from '../facts.ts'
-import { fullLength, isInUse, type Vip } from '../vips/vip-state.ts'
+import { isInUse, type Vip } from '../vips/vip-state.ts'
 
 /** How an interface shows a VIP to its network, according to the settings of the kernel. */
 export interface Exposure {

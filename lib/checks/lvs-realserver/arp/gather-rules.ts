@@ -6,7 +6,7 @@ import { readModules } from '../../../probe/host/modules.ts'
 import { readTextFile } from '../../../probe/host/text-file.ts'
 import { type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { explainUnread, type FirewallFacts } from '../../packet-filter/facts.ts'
+import { explainUnread, type FirewallFacts, readingOf } from '../../packet-filter/facts.ts'
 import type { ArpFilter } from '../facts.ts'
 
 /** Rules for ARP can replace the settings. If this user may not read them, the modules of the kernel show whether there are any. */
@@ -22,7 +22,7 @@ export async function gatherArpRules(
   // Only root may read the names, but the file is missing from a kernel without the module.
   const mayHaveLegacy = names.ok ? names.value !== '' : names.kind !== 'missing'
   const mayHaveNft = modules === undefined || (modules.get('nf_tables') ?? 0) > 0
-  const reading = firewall !== 'not asked' && firewall.ok ? firewall.value : undefined
+  const reading = readingOf(firewall)
   const hasNft = reading?.asked.some(each => each.startsWith('nft ')) === true
   const answers = await Promise.all(
     [

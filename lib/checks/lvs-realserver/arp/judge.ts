@@ -1,5 +1,5 @@
 import { type Action, elsewhere, fix, joinCommands, look, runCommand } from '../../../core/action.ts'
-import { familyOf } from '../../../core/address.ts'
+import { addressesOf, familyOf, fullLength } from '../../../core/address.ts'
 import type { Finding } from '../../../core/finding.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
 import { plural } from '../../../core/text.ts'
@@ -10,20 +10,21 @@ import {
   sysctlName,
 } from '../../../parsers/host/arp-settings.ts'
 import { isLoopback } from '../../../parsers/host/interface.ts'
+import { valueIfOk } from '../../../probe/outcome.ts'
 import { commandToSet, keepNetwork, keepSysctls, type Setting, setSysctls } from '../../lasting.ts'
 import { hintToRead } from '../../packet-filter/facts.ts'
 import { interfacesOf, type LocalFacts } from '../facts.ts'
 import { listGlobal } from '../interfaces/director-links.ts'
 import { reportUnreadableSetting } from '../settings/rules.ts'
 import { moveToLoopback } from '../vips/judge.ts'
-import { aboutVips, fullLength, type Vip } from '../vips/vip-state.ts'
+import { aboutVips, type Vip } from '../vips/vip-state.ts'
 import { nameVips } from '../words.ts'
 import { type Exposure, isArpQuiet, isHarmless, listUnfiltered } from './exposure.ts'
 import { report } from './rules.ts'
 
 /** Only the director may answer ARP for a VIP. */
 export function judgeArp(vips: readonly Vip[], facts: LocalFacts): Finding[] {
-  const settings = facts.arp?.ok === true ? facts.arp.value : []
+  const settings = valueIfOk(facts.arp) ?? []
   const found = vips
     // Then the result names the rules as not checked.
     .filter(({ address }) => familyOf(address) === 6 || facts.arpFilter?.unread !== 'likely')
@@ -60,7 +61,7 @@ function reportAnswers(
   facts: LocalFacts,
 ): Finding {
   const { name, prefix, answers, announces, isNear } = exposure
-  const vips = found.map(({ address }) => address)
+  const vips = addressesOf(found)
   const isArp = familyOf(vips[0] ?? '') === 4
   const isUnread = isArp && facts.arpFilter?.unread !== undefined
   const named = nameVips(vips)

@@ -1,5 +1,5 @@
 import { fix } from '../../../core/action.ts'
-import { familyOf, isOfLoopback } from '../../../core/address.ts'
+import { familyOf, isOfLoopback, ownAddressesOf, vipsOf } from '../../../core/address.ts'
 import { joinWords } from '../../../core/text.ts'
 import { type Interface, isLoopback } from '../../../parsers/host/interface.ts'
 import type { DescribedModel } from '../../../parsers/keepalived/configuration.ts'
@@ -33,7 +33,7 @@ export async function listExpected(
   if (!interfaces.ok) return interfaces
   const model = await readModel(config, options['config-id'], probes, deadline)
   if (!model.ok) return model
-  const addresses = interfaces.value.flatMap(each => each.addresses.map(({ address }) => address))
+  const addresses = ownAddressesOf(interfaces.value)
   const own = selectOwn(addresses, model.value)
   const plain = targetsOfModel(model.value, own, named)
   const marked =
@@ -83,11 +83,9 @@ export function findMarkVips(
     each.kind === 'fwmark' && marks.includes(each.mark) ? each.family : [],
   )
   const named = new Set(services.flatMap(each => (each.kind === 'address' ? each.address : [])))
-  const all = [...new Set(model.instances.flatMap(({ vips }) => vips.map(({ address }) => address)))].filter(
-    vip => families.includes(familyOf(vip)),
-  )
+  const all = [...new Set(vipsOf(model.instances))].filter(vip => families.includes(familyOf(vip)))
   const free = all.filter(vip => !named.has(vip))
-  const own = new Set(interfaces.flatMap(each => each.addresses.map(({ address }) => address)))
+  const own = new Set(ownAddressesOf(interfaces))
   const candidates = free.length > 0 ? free : all
   const held = candidates.filter(vip => own.has(vip))
   if (held.length > 0) return { vips: held, others: free.filter(vip => !own.has(vip)) }

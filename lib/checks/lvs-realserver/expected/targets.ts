@@ -1,4 +1,4 @@
-import { familyOf, isOfLoopback, parseAddress } from '../../../core/address.ts'
+import { familyOf, isOfLoopback, parseAddress, vipsOf } from '../../../core/address.ts'
 import type { Service } from '../../../core/service.ts'
 import type {
   DescribedModel,
@@ -81,7 +81,7 @@ export function targetsOfModel(model: DescribedModel, own: ReadonlySet<string>, 
   if (named.vips.length > 0 && !hasNamedMark) for (const each of targetsOfOptions(named)) add(each)
   // A VIP of this host itself cannot be its gateway.
   const here = new Set([...targets.values()].flatMap(({ method, vip }) => (method === 'NAT' ? [] : vip)))
-  const vips = model.instances.flatMap(instance => instance.vips.map(({ address }) => address))
+  const vips = vipsOf(model.instances)
   const gateways = [...new Set(vips.filter(each => !here.has(each)))]
   const directors = new Set(
     model.instances

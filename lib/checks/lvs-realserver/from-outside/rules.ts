@@ -1,5 +1,4 @@
-import type { Rules } from '../../../core/rule.ts'
-import { cannotTell } from '../../../core/rule.ts'
+import { cannotTell, type Rules } from '../../../core/rule.ts'
 import { askedItselfAsHost, hostRules } from '../../vip-ping/rules.ts'
 import { serverRules } from '../../vip-service/rules.ts'
 

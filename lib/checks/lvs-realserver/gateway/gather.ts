@@ -6,6 +6,7 @@ import { readClients } from '../../../probe/host/clients.ts'
 import { askIp, readDefaultRoutes } from '../../../probe/host/iproute.ts'
 import { readNeighbours } from '../../../probe/host/neighbours.ts'
 import type { Probes } from '../../../probe/probes.ts'
+import { singlePing } from '../../single-ping.ts'
 import type { Expected, LocalFacts, Target, WayBack } from '../facts.ts'
 import { hasAddress, isInNetwork } from '../interfaces/director-links.ts'
 import { listBehindNat, listReachable } from './behind-nat.ts'
@@ -124,9 +125,7 @@ async function isOnSameHost(
   deadline: Deadline,
 ): Promise<boolean> {
   const asked: string[] = [router, ...gateways.slice(0, 2)].filter(each => !each.startsWith('fe80'))
-  await Promise.all(
-    asked.map(target => probes.ping({ target, packets: 1, interval: 1, seconds: 1, size: 56 }, deadline)),
-  )
+  await Promise.all(asked.map(target => probes.ping(singlePing(target), deadline)))
   const neighbours = await readNeighbours(probes, deadline)
   const known = neighbours.ok ? neighbours.value : []
   const own = known.find(({ address }) => address === router)?.mac

@@ -1,4 +1,4 @@
-import { type Action, cutting, elsewhere, fix, look, orElse, runCommand } from '../../../core/action.ts'
+import { type Action, elsewhere, fix, look, orElse, runCommand } from '../../../core/action.ts'
 import { familyOf } from '../../../core/address.ts'
 import type { Finding } from '../../../core/finding.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
@@ -6,7 +6,7 @@ import { quoteWord } from '../../../core/shell-word.ts'
 import { isInSubnet } from '../../../core/subnet.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { DefaultRoute } from '../../../parsers/host/route.ts'
-import { ipFor, neighbourRemoval, showSnat } from '../../kernel/commands.ts'
+import { cuttingRoute, ipFor, neighbourRemoval, showSnat } from '../../kernel/commands.ts'
 import { keepNetwork } from '../../lasting.ts'
 import { interfacesOf, type LocalFacts, type Target, type WayBack } from '../facts.ts'
 import type { Way } from '../path/facts.ts'
@@ -151,10 +151,7 @@ function judgeDetours(ways: readonly Way[], expected: readonly string[]): Findin
         : keepNetwork(
             fix(
               'Remove the route',
-              cutting(
-                `${ip} route del ${special}${via} dev ${quoteWord(device)}`,
-                'any service that needs this route',
-              ),
+              cuttingRoute(`${ip} route del ${special}${via} dev ${quoteWord(device)}`),
             ),
           )
     const values = { client, gateway, interface: device }

@@ -1,14 +1,15 @@
-import { fix, look, repeatFor, runCommand } from '../../../core/action.ts'
+import { fix, repeatFor, runCommand } from '../../../core/action.ts'
+import { fullLength } from '../../../core/address.ts'
 import type { Finding } from '../../../core/finding.ts'
 import { type Phrase, say, thisHost } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
 import { holdingsOf, isLoopback } from '../../../parsers/host/interface.ts'
 import type { Failure } from '../../../probe/outcome.ts'
-import { linkRaising, restoreRoutes } from '../../kernel/commands.ts'
+import { checkCable, linkRaising, restoreRoutes } from '../../kernel/commands.ts'
 import { keepNetwork } from '../../lasting.ts'
 import { interfacesOf, type LocalFacts, type Target } from '../facts.ts'
-import { belongsHere, fullLength, isInUse, type Vip } from '../vips/vip-state.ts'
+import { belongsHere, isInUse, type Vip } from '../vips/vip-state.ts'
 import { addAgain } from '../words.ts'
 import { findDeadLinks, listGlobal } from './director-links.ts'
 import { report } from './rules.ts'
@@ -31,7 +32,7 @@ function judgeLinks(targets: readonly Target[], facts: LocalFacts): Finding[] {
     const place = own.length === 0 ? name : `${name} (${joinWords(own)})`
     const text = say`${place} ${isUp ? 'has no link' : 'is down'}: the directors cannot reach ${thisHost}`
     const actions = isUp
-      ? [look('Check the cable and the switch port', `ethtool ${quoteWord(name)}`)]
+      ? [checkCable(`ethtool ${quoteWord(name)}`)]
       : [keepNetwork(runCommand(linkRaising(name))), restoreRoutes]
     const values = { interface: name, status: isUp ? 'no link' : 'down' }
     return report('link-down', text, { values, actions })

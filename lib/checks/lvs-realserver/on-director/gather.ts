@@ -8,7 +8,7 @@ import type { Deadline } from '../../../probe/deadline.ts'
 import { readModel } from '../../../probe/host/config-model.ts'
 import { readInterfaces } from '../../../probe/host/iproute.ts'
 import { locateConfig } from '../../../probe/host/keepalived-config.ts'
-import { type Outcome, success } from '../../../probe/outcome.ts'
+import { type Outcome, success, valueIfOk } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { forFirstLook } from '../../../probe/share.ts'
 import { gatherPacketFilter } from '../../packet-filter/gather.ts'
@@ -111,7 +111,7 @@ async function readOwnConfig(
   if (!located.ok) return { isElsewhere: false, ownConfig: located }
   const { source, running, namespace } = located.value
   const read = await readModel(source, located.value.configId, probes, deadline, located.value.programs)
-  const model = read.ok ? read.value : undefined
+  const model = valueIfOk(read)
   const ownNamespace = namespace ?? model?.global.netNamespace
   const isElsewhere = running === undefined ? ownNamespace !== undefined : running.network === 'other'
   return { model, isElsewhere, ownNamespace, ownConfig: read.ok ? undefined : read }

@@ -8,6 +8,7 @@ import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
 import { isWildcard } from '../../../parsers/host/socket.ts'
 import { describeUnmatched } from '../../../runtime/cli/idle.ts'
+import { readingOf } from '../../packet-filter/facts.ts'
 import { describePacketFilter } from '../../packet-filter/words.ts'
 import { report as reportConfig } from '../expected/rules.ts'
 import type { LocalFacts } from '../facts.ts'
@@ -124,7 +125,7 @@ function judgeServices(
           addLoggedError(each, facts),
         )),
     ...way.leaving,
-    ...(firewall !== 'not asked' && firewall.ok ? judgePacketFilter(targets, facts, options) : []),
+    ...(readingOf(firewall) ? judgePacketFilter(targets, facts, options) : []),
   ]
   return joinServices(
     found.map(each => ({

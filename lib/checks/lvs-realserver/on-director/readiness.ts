@@ -1,5 +1,6 @@
 import { isOfLoopback } from '../../../core/address.ts'
 import { isWildcard } from '../../../parsers/host/socket.ts'
+import { readingOf } from '../../packet-filter/facts.ts'
 import { findBlockades } from '../../packet-filter/packet-to-follow.ts'
 import type { LocalFacts, OwnVip, Target } from '../facts.ts'
 import { listJourneys } from '../packet-filter/packets-to-follow.ts'
@@ -71,9 +72,9 @@ function findState(
 
 /** A container, or a program on another port, needs no socket on the port of the service. */
 function findForwarded(targets: readonly Target[], facts: LocalFacts): Set<Target> {
-  const { firewall } = facts
-  if (firewall === 'not asked' || !firewall.ok) return new Set()
-  const found = findBlockades(firewall.value.ruleset, listJourneys(targets, facts), ({ target }) =>
+  const reading = readingOf(facts.firewall)
+  if (reading === undefined) return new Set()
+  const found = findBlockades(reading.ruleset, listJourneys(targets, facts), ({ target }) =>
     JSON.stringify(target),
   )
   return new Set(

@@ -7,7 +7,7 @@ import { contains, spanOf } from '../../../parsers/firewall/span.ts'
 import type { Interface } from '../../../parsers/host/interface.ts'
 import type { Journey } from '../../packet-filter/packet-to-follow.ts'
 import { interfacesOf, type LocalFacts, servedAddress, type Target } from '../facts.ts'
-import { isTunnel } from '../interfaces/director-links.ts'
+import { hasAddress, isTunnel } from '../interfaces/director-links.ts'
 
 /** A packet of the service, and whose it is. */
 export interface ServerJourney extends Journey {
@@ -105,7 +105,7 @@ function findEntrances(
   const isNear = real.some(({ addresses }) =>
     addresses.some(({ address, prefix }) => networkOf(address, prefix) === networkOf(vip, prefix)),
   )
-  const holding = virtual.filter(({ addresses }) => addresses.some(({ address }) => address === vip))
+  const holding = virtual.filter(each => hasAddress(each, vip))
   return isNear && holding.length > 0 ? holding.map(({ name }) => name) : links
 }
 

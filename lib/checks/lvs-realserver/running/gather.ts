@@ -2,9 +2,11 @@ import { formatEndpoint } from '../../../core/endpoint.ts'
 import { type Deadline, remaining } from '../../../probe/deadline.ts'
 import { selectLocal } from '../../../probe/host/local-addresses.ts'
 import { readAnswered } from '../../../probe/host/sockets.ts'
+import { valueIfOk } from '../../../probe/outcome.ts'
 import { pause } from '../../../probe/pause.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { type Connected, watchingTime } from '../../connected-clients.ts'
+import { readingOf } from '../../packet-filter/facts.ts'
 import type { LocalFacts, Target } from '../facts.ts'
 import { groupByTunnel, listDevices } from '../tunnel/devices.ts'
 import { judgeUnpacking } from '../tunnel/unpacking.ts'
@@ -27,15 +29,15 @@ export async function addConnected(
 }
 
 async function seemsBlocked(targets: readonly Target[], facts: LocalFacts): Promise<boolean> {
-  const { firewall, fouPorts } = facts
-  const ports = fouPorts?.ok ? fouPorts.value : undefined
+  const ports = valueIfOk(facts.fouPorts)
   if (groupByTunnel(targets).some(sent => judgeUnpacking(sent, listDevices(facts), ports).length > 0))
     return true
-  if (firewall === 'not asked' || !firewall.ok) return false
+  const reading = readingOf(facts.firewall)
+  if (reading === undefined) return false
   const { listJourneys } = await import('../packet-filter/packets-to-follow.ts')
   const { follow } = await import('../../../parsers/firewall/follow.ts')
   return listJourneys(targets, facts).some(
-    ({ hooks, packet }) => follow(firewall.value.ruleset, hooks, packet)?.how === 'dropped',
+    ({ hooks, packet }) => follow(reading.ruleset, hooks, packet)?.how === 'dropped',
   )
 }
 

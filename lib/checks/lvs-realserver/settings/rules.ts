@@ -1,6 +1,5 @@
 import { type Finding, makeReporter } from '../../../core/finding.ts'
-import type { Rules } from '../../../core/rule.ts'
-import { cannotTell } from '../../../core/rule.ts'
+import { cannotTell, type Rules } from '../../../core/rule.ts'
 import type { Failure } from '../../../probe/outcome.ts'
 
 export const settingsRules = {

@@ -1,5 +1,6 @@
-import { familyOf } from '../../../core/address.ts'
+import { addressesOf, familyOf } from '../../../core/address.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
+import { valueIfOk } from '../../../probe/outcome.ts'
 import { interfacesOf, type LocalFacts, type Target } from '../facts.ts'
 import { isTunnel } from '../interfaces/director-links.ts'
 import { aboutTargets } from '../words.ts'
@@ -23,8 +24,8 @@ export function listDevices(facts: LocalFacts): Device[] {
   const tunnels = interfacesOf(facts).filter(isTunnel)
   return tunnels.map(({ name, kind, flags, mtu, carries, limits, addresses }) => {
     const setting = facts.rpFilter?.[name]
-    const rpFilter = setting?.ok ? setting.value : undefined
-    const own: string[] = addresses.map(({ address }) => address)
+    const rpFilter = valueIfOk(setting)
+    const own: string[] = addressesOf(addresses)
     return { name, kind, flags, mtu, carries, limits, addresses: own, rpFilter }
   })
 }

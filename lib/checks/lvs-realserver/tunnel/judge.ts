@@ -1,6 +1,7 @@
 import { runCommand } from '../../../core/action.ts'
 import type { Finding } from '../../../core/finding.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
+import { valueIfOk } from '../../../probe/outcome.ts'
 import { keepNetwork } from '../../lasting.ts'
 import { interfacesOf, type LocalFacts, type Target } from '../facts.ts'
 import { believeSockets } from '../running/judge.ts'
@@ -15,7 +16,7 @@ export function judgeTunnels(targets: readonly Target[], facts: LocalFacts): Fin
   if (!interfaces.ok) return []
   const devices: Device[] = listDevices(facts)
   return groupByTunnel(targets).flatMap(sent => [
-    ...believeSockets(judgeUnpacking(sent, devices, fouPorts?.ok ? fouPorts.value : undefined), facts),
+    ...believeSockets(judgeUnpacking(sent, devices, valueIfOk(fouPorts)), facts),
     ...selectUsed(sent, devices).flatMap(each => [
       ...judgeUnreadable(each, sent, facts),
       ...judgeMtu(each, sent, facts),

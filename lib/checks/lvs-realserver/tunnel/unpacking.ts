@@ -10,7 +10,7 @@ import type { Tunnel } from '../../../core/tunnel.ts'
 import { effective, type InterfaceSetting } from '../../../parsers/host/arp-settings.ts'
 import type { FouPort } from '../../../parsers/host/fou-port.ts'
 import type { Interface } from '../../../parsers/host/interface.ts'
-import { looseRpFilter } from '../../kernel/commands.ts'
+import { linkRaising, looseRpFilter } from '../../kernel/commands.ts'
 import { commandToSet, keepNetwork, keepSysctls, type Setting } from '../../lasting.ts'
 import { report as reportPath } from '../path/rules.ts'
 import { report } from './rules.ts'
@@ -138,7 +138,7 @@ function judgeDevices(sent: Tunnelled, devices: readonly Device[]): Finding | un
   const run = (command: string): Action => keepNetwork(runCommand(command))
   const loss: Phrase = describeLoss(sent, 'packets')
   if (receivers.length === 0) {
-    const start = `ip link set ${quoteWord(name)} up`
+    const start = linkRaising(name)
     const contrast: string =
       tunnel === undefined ? '' : `the directors send ${tunnel.type.toUpperCase()}, but `
     const [down] = fitting

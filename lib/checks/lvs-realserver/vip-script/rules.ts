@@ -1,6 +1,5 @@
 import { makeReporter } from '../../../core/finding.ts'
-import type { Rules } from '../../../core/rule.ts'
-import { cannotTell } from '../../../core/rule.ts'
+import { cannotTell, type Rules } from '../../../core/rule.ts'
 import { backupRules } from '../../keepalived-config/backup/rules.ts'
 
 const reads = ['vip script'] as const

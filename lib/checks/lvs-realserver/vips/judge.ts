@@ -1,4 +1,5 @@
 import { type Action, fix, joinCommands, repeatFor, runCommand } from '../../../core/action.ts'
+import { addressesOf, fullLength } from '../../../core/address.ts'
 import type { Finding } from '../../../core/finding.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
 import { placeholder, say, thisHost } from '../../../core/phrase.ts'
@@ -6,7 +7,7 @@ import { quoteWord } from '../../../core/shell-word.ts'
 import { isInSubnet, networkOf } from '../../../core/subnet.ts'
 import { count, plural } from '../../../core/text.ts'
 import { isLoopback, isRunning } from '../../../parsers/host/interface.ts'
-import { quietArp } from '../../kernel/commands.ts'
+import { linkRaising, quietArp } from '../../kernel/commands.ts'
 import { commandToSet, keepFilterRule, keepNetwork, keepSysctls, keepVips } from '../../lasting.ts'
 import { hintToRead } from '../../packet-filter/facts.ts'
 import { isArpQuiet } from '../arp/exposure.ts'
@@ -20,7 +21,6 @@ import { report } from './rules.ts'
 import {
   belongsHere,
   describeLocation,
-  fullLength,
   isReceived,
   listUnredirected,
   locateVip,
@@ -73,7 +73,7 @@ function reportAbsence(
   ports: readonly Listening[],
   facts: LocalFacts,
 ): Finding {
-  const addresses = vips.map(({ address }) => address)
+  const addresses = addressesOf(vips)
   const where = say`${nameVips(addresses)} ${plural(addresses.length, 'is', 'are')} ${describeLocation(location)}`
   const about = aboutTargets(vips.flatMap(listUnredirected))
   const values = { status: location.status, interface: location.interfaces[0] }
@@ -163,7 +163,7 @@ function activateVip(address: string, holding: Vip['holdings'][number]): string 
   const { prefix } = holding.address
   if (!isLoopback(holding.interface) && !isTunnel(holding.interface))
     return moveToLoopback(address, prefix, name)
-  return isRunning(holding.interface) ? addAgain(address, prefix, name) : `ip link set ${quoteWord(name)} up`
+  return isRunning(holding.interface) ? addAgain(address, prefix, name) : linkRaising(name)
 }
 
 /** On other interfaces than lo this host would answer ARP for the VIP. */

@@ -17,11 +17,6 @@ export interface Vip {
   readonly route: LocalRoute | 'missing' | 'unknown'
 }
 
-/** The prefix length of a single address. */
-export function fullLength(address: string): 32 | 128 {
-  return familyOf(address) === 4 ? 32 : 128
-}
-
 export function listVips(
   targets: readonly Target[],
   facts: Pick<LocalFacts, 'routes' | 'interfaces'>,

@@ -1,9 +1,12 @@
+import { addressesOf, ownAddressesOf } from '../../../core/address.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
 import { macsOf } from '../../../parsers/arp/round.ts'
 import { type Interface, ownMacsOf } from '../../../parsers/host/interface.ts'
 import type { Neighbour } from '../../../parsers/host/neighbour.ts'
 import type { Model } from '../../../parsers/keepalived/model.ts'
 import { readNeighbours } from '../../../probe/host/neighbours.ts'
+import { valueIfOk } from '../../../probe/outcome.ts'
+import { singlePing } from '../../single-ping.ts'
 import type { ConflictFacts, HostFacts, VipFacts } from '../facts.ts'
 import type { RequestContext } from '../gather-context.ts'
 import type { ConflictOptions, NamedHost } from '../options.ts'
@@ -40,9 +43,7 @@ export function listKnownHosts(
       unicastPeers.map(({ value }) => ({ name: value, address: value })),
     ),
   )
-  const servers = new Set(
-    model?.virtualServers.flatMap(({ realServers }) => realServers.map(({ address }) => address)),
-  )
+  const servers = new Set(model?.virtualServers.flatMap(({ realServers }) => addressesOf(realServers)))
   const named: KnownHost[] = [
     ...options.director.map(each => ({ role: 'director' as const, ...each })),
     ...options.realserver.map(each => ({ role: 'realserver' as const, ...each })),
@@ -66,14 +67,10 @@ export async function findMacs(
 ): Promise<boolean> {
   const found = new Set([
     ...table.flatMap(({ mac, address }) => (mac === undefined ? [] : address)),
-    ...(interfaces.ok ? interfaces.value : []).flatMap(({ addresses }) =>
-      addresses.map(({ address }) => address),
-    ),
+    ...ownAddressesOf(interfaces.ok ? interfaces.value : []),
   ])
   const missing = new Set(known.flatMap(({ address }) => address ?? []).filter(each => !found.has(each)))
-  await mapSideBySide([...missing], target =>
-    probes.ping({ target, packets: 1, interval: 1, seconds: 1, size: 56 }, deadline),
-  )
+  await mapSideBySide([...missing], target => probes.ping(singlePing(target), deadline))
   return missing.size > 0
 }
 
@@ -86,7 +83,7 @@ export async function identifyHosts(
   context: RequestContext,
 ): Promise<Pick<ConflictFacts, 'hosts' | 'ownMacs' | 'otherAddresses'>> {
   const { probes, deadline } = context
-  const interfaces = context.interfaces.ok ? context.interfaces.value : []
+  const interfaces = valueIfOk(context.interfaces) ?? []
   const seen = new Set(vips.flatMap(listMacs))
   let table = context.neighbours
   let hosts = describeHosts(known, interfaces, table)
@@ -112,7 +109,7 @@ export async function identifyHosts(
 
 /** With more than 128 neighbours, the kernel removes those that it has not used for a minute. That may happen during a check. */
 function keepForgotten(now: readonly Neighbour[], before: readonly Neighbour[]): Neighbour[] {
-  const present = new Set(now.map(({ address }) => address))
+  const present = new Set(addressesOf(now))
   return [...now, ...before.filter(({ address }) => !present.has(address))]
 }
 
@@ -126,7 +123,7 @@ function describeHosts(
   table: readonly Neighbour[],
 ): HostFacts[] {
   const ownMacs = ownMacsOf(interfaces)
-  const ownAddresses = interfaces.flatMap(({ addresses }) => addresses.map(({ address }) => address))
+  const ownAddresses = ownAddressesOf(interfaces)
   return known.map(({ role, name, mac, address, isUnicastPeer }) => {
     const isThisHost = ownMacs.includes(mac ?? '') || ownAddresses.includes(address ?? '')
     const entries = table.filter(each => each.address === address && each.mac !== undefined)

@@ -86,7 +86,7 @@ export function judgeTime(
   values: { readonly lost?: number } = {},
 ): Finding {
   const judge = (ms: number | undefined): Finding => {
-    const seconds: number | undefined = ms === undefined ? undefined : ms / 1000
+    const seconds: number | undefined = toSeconds(ms)
     return server.report('slow', text, {
       metric: measureTime(limits, seconds),
       values: { seconds, ...values },
@@ -101,6 +101,10 @@ export function judgeTime(
       actions: overload.hint,
     },
   )
+}
+
+export function toSeconds(ms: number | undefined): number | undefined {
+  return ms === undefined ? undefined : ms / 1000
 }
 
 /** With three decimal places; the perfdata has six. */

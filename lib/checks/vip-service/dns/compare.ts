@@ -1,8 +1,8 @@
+import { parseNetwork } from '../../../core/address.ts'
 import { isInSubnet } from '../../../core/subnet.ts'
 import { shorten } from '../../../core/text.ts'
 import type { DnsQuestion, DnsRecord, DnsResponse } from '../../../parsers/dns/message.ts'
 import type { DnsAnswer } from './facts.ts'
-import { parseNetwork } from './option-types.ts'
 
 const mostShown: number = 3
 const longestShown: number = 100
@@ -31,8 +31,8 @@ export function compareRecords(
 function hasData({ type, data }: DnsRecord, expected: string): boolean {
   if (type === 'TXT') return data.includes(expected.replace(/^"(.+)"$/s, '$1'))
   if (type !== 'A' && type !== 'AAAA') return toWords(data).includes(toWords(expected))
-  const network = parseNetwork(expected)
-  return network !== undefined && isInSubnet(data, network.address, network.prefix)
+  const subnet = parseNetwork(expected)
+  return subnet !== undefined && isInSubnet(data, subnet.network, subnet.prefix)
 }
 
 /** Each word between blanks, without the quotes and last dots that dig prints. */

@@ -9,7 +9,7 @@ import type { Target } from '../../../probe/net/target.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import type { AskedService } from '../facts.ts'
-import { askService } from '../gather.ts'
+import { askService, notAsked } from '../gather.ts'
 import { withoutTls } from '../options.ts'
 import { findQuestion, readOptionalModel } from '../real-servers/gather.ts'
 import { compareRecords } from './compare.ts'
@@ -20,11 +20,11 @@ import { type DnsGiven, nameServerOf, needsRecords } from './options.ts'
 /** Asks through the VIP, from one or many source ports, and each real server. */
 export async function gatherDns(options: DnsGiven, probes: Probes, deadline: Deadline): Promise<DnsFacts> {
   const model = await readOptionalModel(options, probes, deadline)
-  if (!model.ok) return { problem: model, vip: [], realServers: [] }
+  if (!model.ok) return notAsked(model)
   const protocol = options.transport === 'tcp' ? 'TCP' : 'UDP'
   const service: AskedService = { ...nameServerOf(options), protocol, model: model.value }
   const chosen = await chooseQuestion(options, service)
-  if (!chosen.ok) return { problem: chosen, vip: [], realServers: [] }
+  if (!chosen.ok) return notAsked(chosen)
   const query: Query = { question: chosen.value, options, probes }
   const askOver = (protocol: AskedService['protocol']) =>
     askService(withoutTls(options), { ...service, protocol }, probes, deadline, (target, until) =>

@@ -1,4 +1,4 @@
-import { parseAddress } from '../../../core/address.ts'
+import { parseAddress, parseNetwork } from '../../../core/address.ts'
 import { explainLongName } from '../../../core/endpoint.ts'
 import type { Kind } from '../../../runtime/cli/option.ts'
 
@@ -52,15 +52,4 @@ export const recordData: Kind<string> = {
     return text.trim() === '' || text.includes('\0') || isList ? undefined : text
   },
   whyNeverTriggers: text => (parseNetwork(text)?.prefix === 0 ? `${text} contains every address` : undefined),
-}
-
-/** `192.0.2.0/24`. An address is a network of its own. */
-export function parseNetwork(
-  text: string,
-): { readonly address: string; readonly prefix: number } | undefined {
-  const [, written = '', digits] = /^([^/]*)(?:\/(\d{1,3}))?$/.exec(text) ?? []
-  const address = parseAddress(written)
-  const bits: number = address?.family === 4 ? 32 : 128
-  const prefix: number = Number(digits ?? bits)
-  return address === undefined || prefix > bits ? undefined : { address: address.text, prefix }
 }

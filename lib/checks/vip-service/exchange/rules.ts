@@ -1,5 +1,4 @@
-import type { Rules } from '../../../core/rule.ts'
-import { cannotTell } from '../../../core/rule.ts'
+import { cannotTell, type Rules } from '../../../core/rule.ts'
 import { declareValues } from '../../../core/values.ts'
 import { wrongAnswer } from '../connection/rules.ts'
 

@@ -15,6 +15,7 @@ import {
   formatSeconds,
   judgeAnswer,
   judgeTime,
+  toSeconds,
 } from '../connection/judge.ts'
 import { adviseProxy, adviseTls, judgeFailure } from '../connection/judge-failure.ts'
 import type { HttpAttempt } from '../facts.ts'
@@ -34,7 +35,7 @@ export function judgeHttp(attempt: HttpAttempt, options: HttpGiven, about: About
   const server = describeVirtualHost(attempt, options, about)
   if (attempt.trouble !== undefined) return judgeFailure(server, attempt, attempt.trouble, options)
   const certificate = judgeCertificate(server, attempt, options)
-  const seconds = attempt.totalMs === undefined ? undefined : attempt.totalMs / 1000
+  const seconds = toSeconds(attempt.totalMs)
   const version = judgeVersion(server, attempt, options)
   const reasons = {
     'http-version': 'no HTTP/2',

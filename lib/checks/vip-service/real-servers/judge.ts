@@ -1,4 +1,5 @@
 import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
+import { addressesOf } from '../../../core/address.ts'
 import { parseEndpoint } from '../../../core/endpoint.ts'
 import {
   type About,
@@ -158,9 +159,7 @@ function compare(
 }
 
 function addRealServers(about: About, servers: readonly RealServerVerdict[]): About {
-  return servers.length === 0
-    ? about
-    : { ...about, realServers: [...new Set(servers.map(({ address }) => address))] }
+  return servers.length === 0 ? about : { ...about, realServers: [...new Set(addressesOf(servers))] }
 }
 
 /** `fails: 192.0.2.11:80 (connection refused)` */

@@ -5,7 +5,7 @@ import type { TcpRequest } from '../../../probe/net/tcp.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { noteHiddenParts } from '../database/gather.ts'
 import type { ServiceFacts, TcpAttempt } from '../facts.ts'
-import { askService } from '../gather.ts'
+import { askService, notAsked } from '../gather.ts'
 import { usesTls } from '../http/request.ts'
 import { proxyVersionOf } from '../options.ts'
 import { buildTlsRequest, readTlsFiles } from '../tls/gather.ts'
@@ -18,7 +18,7 @@ export async function gatherTcp(
   deadline: Deadline,
 ): Promise<ServiceFacts<TcpAttempt>> {
   const files = await readTlsFiles(options, probes)
-  if (!files.ok) return { problem: files, vip: [], realServers: [] }
+  if (!files.ok) return notAsked(files)
   const vip = vipOf(options)
   const { sni = vip.host, expect, all, delay } = options
   const tls = usesTls(options) ? buildTlsRequest(options, sni, files.value) : undefined
@@ -37,7 +37,7 @@ export async function gatherTcp(
     return askService(options, vip, probes, deadline, asking(conversation), asking({}))
   const { hidePassword, readExchange } = await import('../exchange/gather.ts')
   const exchange = await readExchange(options.protocol, options, probes)
-  if (!exchange.ok) return { problem: exchange, vip: [], realServers: [] }
+  if (!exchange.ok) return notAsked(exchange)
   const ask = asking({ exchange: { ...exchange.value, asksCondition: true } })
   const facts = await askService(options, vip, probes, deadline, async (target, until) =>
     hidePassword(await ask(target, until), exchange.value),

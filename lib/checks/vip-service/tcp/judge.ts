@@ -10,6 +10,7 @@ import {
   formatSeconds,
   judgeAnswer,
   judgeTime,
+  toSeconds,
 } from '../connection/judge.ts'
 import { adviseTls, judgeFailure } from '../connection/judge-failure.ts'
 import { describeStanding, judgeStanding } from '../exchange/judge.ts'
@@ -22,7 +23,7 @@ export function judgeTcp(attempt: TcpAttempt, expected: TcpGiven, about: About):
   const server = describeServer(attempt.endpoint, about)
   if (attempt.trouble !== undefined) return judgeFailure(server, attempt, attempt.trouble, expected)
   const { finding: certificate, reason: expiry } = judgeCertificate(server, attempt, expected) ?? {}
-  const seconds = attempt.totalMs === undefined ? undefined : attempt.totalMs / 1000
+  const seconds = toSeconds(attempt.totalMs)
   const received = (attempt.received ?? '').trim()
   const answer = received === '' || expected.jail ? 'answers' : `answers ${quote(admit(received))}`
   const [{ protocol }, { standing }] = [expected, attempt]

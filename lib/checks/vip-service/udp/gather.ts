@@ -4,7 +4,7 @@ import type { Question } from '../../../parsers/keepalived/model.ts'
 import { matchesReply, usualUdpPayload } from '../../../parsers/keepalived/udp-check.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { type Ask, askService } from '../gather.ts'
+import { type Ask, askService, notAsked } from '../gather.ts'
 import { withoutTls } from '../options.ts'
 import { findQuestion, readOptionalModel } from '../real-servers/gather.ts'
 import { unescapeText } from '../tcp/gather.ts'
@@ -19,11 +19,11 @@ const keptBytes: number = 200
 /** Sends the datagram through the VIP, from one or many source ports, and to each real server. */
 export async function gatherUdp(options: UdpGiven, probes: Probes, deadline: Deadline): Promise<UdpFacts> {
   const model = await readOptionalModel(options, probes, deadline)
-  if (!model.ok) return { problem: model, vip: [], realServers: [] }
+  if (!model.ok) return notAsked(model)
   const service = { ...vipOf(options), protocol: 'UDP', model: model.value } as const
   const own: Buffer | undefined = composeDatagram(options)
   const found = own === undefined ? await findQuestion('udp', options, service) : undefined
-  if (found?.ok === false) return { problem: found, vip: [], realServers: [] }
+  if (found?.ok === false) return notAsked(found)
   const configured: UdpCheck | undefined = found?.value
   const datagram: Buffer = own ?? payloadOf(configured)
   const healthCheck = expectsAnswer(options) || options['no-reply-needed'] ? undefined : configured

@@ -1,4 +1,5 @@
 /** What --udp and --dns have in common. */
+
 import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
 import { formatEndpoint, parseEndpoint } from '../../../core/endpoint.ts'
 import { type Finding, statementsOf } from '../../../core/finding.ts'
@@ -14,6 +15,7 @@ import {
   hostOf,
   judgeAnswer,
   judgeTime,
+  toSeconds,
 } from '../connection/judge.ts'
 import type { ServiceOptions } from '../options.ts'
 import { report } from '../rules.ts'
@@ -31,7 +33,7 @@ export function judgeReply(
   answers: string,
   content: Complaint | undefined,
 ): AttemptVerdict {
-  const seconds: number | undefined = totalMs === undefined ? undefined : totalMs / 1000
+  const seconds: number | undefined = toSeconds(totalMs)
   const repeated: string = lost ? `, after ${lost} lost ${plural(lost, 'datagram', 'datagrams')}` : ''
   const text: Phrase = say`${server.name} ${answers} in ${formatSeconds(seconds)}${repeated}`
   const slow: Finding = judgeTime(server, text, { totalMs, lostMs }, options, { lost: lost || undefined })

@@ -1,5 +1,4 @@
-import type { RuleId, Rules } from '../../../core/rule.ts'
-import { cannotTell } from '../../../core/rule.ts'
+import { cannotTell, type RuleId, type Rules } from '../../../core/rule.ts'
 import { declareValues } from '../../../core/values.ts'
 import { pingRules } from '../../vip-ping/rules.ts'
 import { noService } from '../connection/rules.ts'

@@ -1,4 +1,5 @@
 import { daemon, fix, look, runAfter } from '../../../../core/action.ts'
+import { addressesOf, fullLength } from '../../../../core/address.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { groupAlike } from '../../../../core/group-alike.ts'
 import { hostAt, say } from '../../../../core/phrase.ts'
@@ -59,7 +60,7 @@ export function judgeSorryServers(services: readonly ServiceDrift[], canRepair: 
 /** Judges the real servers that are not configured. The same ones in several virtual servers are one finding. */
 export function judgeStrayServers(services: readonly ServiceDrift[], canRepair: boolean): Finding[] {
   const having = services.filter(({ strays }) => strays.length > 0)
-  return groupAlike(having, ({ strays }) => strays.map(({ address }) => address).join()).map(same => {
+  return groupAlike(having, ({ strays }) => addressesOf(strays).join()).map(same => {
     const [{ expected, strays }] = same
     const isOne = same.length === 1
     const subject = isOne
@@ -77,7 +78,7 @@ export function judgeStrayServers(services: readonly ServiceDrift[], canRepair: 
       each.strays.map(server => removeServer(each.expected.service, server)),
     )
     const actions = canRepair ? adviseUndo(...commands) : undefined
-    const addresses = strays.map(({ address }) => address)
+    const addresses = addressesOf(strays)
     const about = aboutServices(same, addresses)
     return report('real-server-stray', text, { about, values: { strays: strays.length }, actions })
   })
@@ -148,7 +149,7 @@ export function blameOwner(
   if (finding.rule !== 'virtual-server-missing' || owner === undefined || option === undefined) return finding
   const { program } = owner
   const networks = new Set(
-    all.flatMap(each => (each.kind === 'address' ? `${each.address}/${each.family === 4 ? 32 : 128}` : [])),
+    all.flatMap(each => (each.kind === 'address' ? `${each.address}/${fullLength(each.address)}` : [])),
   )
   const vips: string =
     networks.size > 0 && networks.size <= mostNamed ? [...networks].join() : 'the networks of all VIPs'

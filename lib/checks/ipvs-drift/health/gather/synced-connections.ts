@@ -1,4 +1,4 @@
-import { type Connection, formatPlace } from '../../../../parsers/ipvs/connections.ts'
+import { type Connection, formatPlace, keyOf } from '../../../../parsers/ipvs/connections.ts'
 import { type Deadline, remaining } from '../../../../probe/deadline.ts'
 import { readConnections } from '../../../../probe/host/ipvs.ts'
 import { pause } from '../../../../probe/pause.ts'
@@ -27,7 +27,6 @@ export async function readCopies(
  * a connection only after the client has confirmed the answer of the real server.
  */
 function findAnswering(before: readonly Connection[], after: readonly Connection[]): ReadonlySet<string> {
-  const keyOf = ({ client, port, virtual }: Connection) => `${client} ${port} ${virtual}`
   const known = new Set(before.map(keyOf))
   // The end of a long list may be cut at another place than before: entries there are not new.
   const certain = after.length < whole ? after : after.slice(0, after.length * 0.9)

@@ -1,6 +1,13 @@
 import { parseEndpoint } from '../../../../core/endpoint.ts'
 import { groupAlike } from '../../../../core/group-alike.ts'
-import { joinPhrases, listPhrases, type Phrase, placeholder, say, thisHost } from '../../../../core/phrase.ts'
+import {
+  joinPhrases,
+  listPhrases,
+  type Phrase,
+  say,
+  thisDirector,
+  thisHost,
+} from '../../../../core/phrase.ts'
 import { formatService } from '../../../../core/service.ts'
 import { count, plural } from '../../../../core/text.ts'
 import { type FailedVerdict, type FailureCause, isProven } from '../../../../probe/host/health/verdict.ts'
@@ -156,7 +163,7 @@ export function describeCauses(failed: readonly ServerPair[], all: number, isHos
     const whom = reached.length < names.length ? listPhrases(reached) : plural(names.length, 'it', 'them')
     if (reached.length > 0) return say`${text}, although the other director reaches ${whom}`
     if (!same.every(({ health }) => health?.ignoresPing)) return text
-    return say`${text}, so probably a packet filter or a route blocks ${placeholder('host', 'this director')}`
+    return say`${text}, so probably a packet filter or a route blocks ${thisDirector}`
   })
 }
 

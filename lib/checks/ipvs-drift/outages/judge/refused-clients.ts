@@ -1,4 +1,5 @@
 import { daemon, elsewhere, runAfter } from '../../../../core/action.ts'
+import { addressesOf } from '../../../../core/address.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { groupAlike } from '../../../../core/group-alike.ts'
 import { hostAt, listPhrases, say } from '../../../../core/phrase.ts'
@@ -28,7 +29,7 @@ export function judgeRefusals(services: readonly ServiceDrift[]): Finding[] {
     const [{ drift, scheduler, fallback, refusing }] = same
     const { block, service } = drift.expected
     const drifts = same.map(each => each.drift)
-    const addresses = refusing.map(({ address }) => address)
+    const addresses = addressesOf(refusing)
     const isOne = same.length === 1
     const subject = isOne
       ? `${nameService(service)} refuses`
@@ -50,7 +51,7 @@ export function judgeRefusals(services: readonly ServiceDrift[]): Finding[] {
 }
 
 function causeOf({ scheduler, refusing }: RefusingService): string {
-  return [scheduler, ...refusing.map(({ address }) => address)].join()
+  return [scheduler, ...addressesOf(refusing)].join()
 }
 
 function findRefusal(drift: ServiceDrift): RefusingService | undefined {

@@ -1,4 +1,5 @@
 import { fix } from '../../../../core/action.ts'
+import { vipsOf } from '../../../../core/address.ts'
 import { groupAlike } from '../../../../core/group-alike.ts'
 import { say, thisHost } from '../../../../core/phrase.ts'
 import { count, listSome } from '../../../../core/text.ts'
@@ -71,7 +72,7 @@ function listAddresses(here: readonly Interface[]): string {
  */
 export function listForeignSources({ instances, virtualServers, global }: Model): readonly Checker[] {
   if (global.netNamespace !== undefined || global.ipvsNamespace !== undefined) return []
-  const vips = new Set(instances.flatMap(each => each.vips.map(({ address }) => address)))
+  const vips = new Set(vipsOf(instances))
   const checkers = virtualServers.flatMap(({ realServers }) => realServers.flatMap(each => each.checkers))
   return checkers.filter(({ source }) => source?.address !== undefined && !vips.has(source.address))
 }

@@ -1,7 +1,7 @@
 import { type Phrase, say } from '../../../../core/phrase.ts'
 import type { DescribedHmac, DescribedInstance } from '../../../../parsers/keepalived/configuration.ts'
 import { directors } from '../directors.ts'
-import { contrast, type Difference, difference, nameOf, pairUp } from './difference.ts'
+import { contrast, type Difference, difference, nameOf, pairUp, useSame } from './difference.ts'
 
 /** An advert contains this many characters of auth_pass. */
 const passwordLength = 8
@@ -105,7 +105,7 @@ function compareKeys(name: Phrase, here: DescribedHmac, there: DescribedHmac): D
 function compareReplay(name: Phrase, here: DescribedHmac, there: DescribedHmac): Difference[] {
   if (here.antiReplay === there.antiReplay) return []
   const text = contrast(say`${name} has anti_replay`, here.antiReplay, there.antiReplay)
-  const hint = 'Use the same anti_replay on both directors'
+  const hint = useSame('anti_replay')
   const values = { setting: 'anti_replay', own: here.antiReplay, peer: there.antiReplay }
   return [difference('pair-hmac-later', text, hint, [here.mark, there.mark], values)]
 }

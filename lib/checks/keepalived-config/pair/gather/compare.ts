@@ -3,7 +3,7 @@ import { joinWords } from '../../../../core/text.ts'
 import type { DescribedInstance, DescribedModel } from '../../../../parsers/keepalived/configuration.ts'
 import type { SyncGroup } from '../../../../parsers/keepalived/model.ts'
 import { directors, opposite, type Side } from '../directors.ts'
-import { contrast, type Difference, difference, missing } from './difference.ts'
+import { contrast, type Difference, difference, missing, useSame } from './difference.ts'
 import { compareInstances } from './instances.ts'
 import { type InstancePair, matchInstances } from './match.ts'
 import { type Addresses, compareServers } from './servers.ts'
@@ -59,9 +59,9 @@ function compareSyncDaemons(
   const describeId = ({ id }: SyncDaemon) => (id === undefined ? 'no id' : `id ${id}`)
   const describePlace = ({ group = '224.0.0.81', port = 8848 }: SyncDaemon) => `group ${group} port ${port}`
   if (own.value.id !== peer.value.id)
-    return report(describeId(own.value), describeId(peer.value), 'Use the same id on both directors')
+    return report(describeId(own.value), describeId(peer.value), useSame('id'))
   const [here, there] = [describePlace(own.value), describePlace(peer.value)]
-  if (here !== there) return report(here, there, 'Use the same group and port on both directors')
+  if (here !== there) return report(here, there, useSame('group and port'))
   // The same network may have another interface on the other host. The instances show which one.
   const [network, other] = [own.value.interface, peer.value.interface]
   const same = pairs.flatMap(([a, b]) => (a.interface?.value === network ? (b.interface?.value ?? []) : []))

@@ -23,6 +23,10 @@ export function contrast(subject: Phrase, own: Phrase | number, peer: Phrase | n
   return say`${subject} ${own} on ${directors.own}, but ${peer} on ${directors.other}`
 }
 
+export function useSame(setting: string): string {
+  return `Use the same ${setting} on both directors`
+}
+
 /**
  * A difference, with its places in both files.
  * @param fixes the text of each names the director that it is for

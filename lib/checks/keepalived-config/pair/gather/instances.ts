@@ -11,6 +11,7 @@ import {
   missing,
   nameOf,
   pairUp,
+  useSame,
 } from './difference.ts'
 
 /** Compares the two halves of one VRRP instance. */
@@ -47,13 +48,13 @@ function compareVips(own: DescribedInstance, peer: DescribedInstance): Differenc
       if (list !== otherList) {
         const text = contrast(say`${nameVip(here)} is`, `in ${list}`, `in ${otherList}`)
         const values = { vip: here.address, own: list, peer: otherList }
-        const found = difference('pair-vips', text, 'Use the same list on both directors', marks, values)
+        const found = difference('pair-vips', text, useSame('list'), marks, values)
         // Each director refuses the adverts of the other, so all VIPs of the instance suffer.
         return { ...found, affected: [own.mark, peer.mark] }
       }
       if (here.prefix === there.prefix) return []
       const text = contrast(say`${nameVip(here)} has`, `/${here.prefix}`, `/${there.prefix}`)
-      const hint = 'Use the same prefix length on both directors'
+      const hint = useSame('prefix length')
       return difference('pair-vip-prefix', text, hint, marks, { own: here.prefix, peer: there.prefix })
     }),
     ...surplus.map(({ item, has }) => {

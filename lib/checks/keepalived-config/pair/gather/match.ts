@@ -1,4 +1,4 @@
-import { familyOf } from '../../../../core/address.ts'
+import { addressesOf, familyOf } from '../../../../core/address.ts'
 import type { DescribedInstance } from '../../../../parsers/keepalived/configuration.ts'
 
 export type InstancePair = readonly [own: DescribedInstance, peer: DescribedInstance]
@@ -26,19 +26,16 @@ function findFamily({ vips, unicastSource, unicastPeers }: DescribedInstance): 4
 const likenesses: readonly ((instance: DescribedInstance) => string | undefined)[] = [
   each => `${findFamily(each)} ${each.routerId?.value} ${each.name} ${each.interface?.value}`,
   each => `${findFamily(each)} ${each.routerId?.value} ${each.name}`,
-  each => `${findFamily(each)} ${each.routerId?.value} ${vipsOf(each)}`,
+  each => `${findFamily(each)} ${each.routerId?.value} ${joinVips(each)}`,
   each => `${findFamily(each)} ${each.routerId?.value} ${each.interface?.value}`,
   each => `${findFamily(each)} ${each.routerId?.value}`,
   each => `${findFamily(each)} ${each.name}`,
-  each => (each.vips.length === 0 ? undefined : vipsOf(each)),
+  each => (each.vips.length === 0 ? undefined : joinVips(each)),
   each => each.vips[0]?.address,
 ]
 
-function vipsOf({ vips }: DescribedInstance): string {
-  return vips
-    .map(({ address }) => address)
-    .toSorted()
-    .join(' ')
+function joinVips({ vips }: DescribedInstance): string {
+  return addressesOf(vips).toSorted().join(' ')
 }
 
 /** Pairs the instances of two directors, in linear time. */

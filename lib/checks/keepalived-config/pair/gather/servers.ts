@@ -8,7 +8,7 @@ import type { Target } from '../../../../parsers/keepalived/model.ts'
 import { listOwnServers } from '../../../../parsers/keepalived/own-servers.ts'
 import { findTwinMarks } from '../../../../parsers/keepalived/twin-marks.ts'
 import type { Side } from '../directors.ts'
-import { contrast, type Difference, difference, missing, pairUp } from './difference.ts'
+import { contrast, type Difference, difference, missing, pairUp, useSame } from './difference.ts'
 
 /** Those of two directors, as far as they are known. */
 export type Addresses = Readonly<Partial<Record<Side, readonly string[]>>>
@@ -96,7 +96,7 @@ function compareSettings(
     const other = there[setting] ?? ''
     if (value === other) return []
     const text = contrast(`${setting} of virtual server ${name} is`, value, other)
-    const hint = 'Use the same setting on both directors'
+    const hint = useSame('setting')
     return difference('pair-setting', text, hint, [own.mark, peer.mark], { setting, own: value, peer: other })
   })
 }
@@ -137,7 +137,7 @@ function compareRealServers(
         if (here[key] === there[key]) return []
         const text = contrast(`${describe(here)} has ${setting}`, here[key], there[key])
         const values = { setting, own: here[key], peer: there[key] }
-        const hint = `Use the same ${setting} on both directors`
+        const hint = useSame(setting)
         return difference(rule, text, hint, [here.mark, there.mark], values)
       }),
     ),

@@ -1,3 +1,4 @@
+import { sum } from '../../../../core/metric.ts'
 import { formatService } from '../../../../core/service.ts'
 import { defaultConfigs } from '../../../../parsers/host/keepalived-process.ts'
 import type { Model, SyncGroup, VirtualServer, VrrpInstance } from '../../../../parsers/keepalived/model.ts'
@@ -131,10 +132,10 @@ function listLingering(block: VirtualServer) {
 }
 
 function countNat(servers: readonly VirtualServer[], family: 4 | 6): number {
-  return servers.reduce((sum, { targets, realServers }) => {
-    if (!targets.some(target => target.family === family)) return sum
-    return sum + realServers.filter(real => real.method === 'NAT' && real.family === family).length
-  }, 0)
+  return sum(servers, ({ targets, realServers }) => {
+    if (!targets.some(target => target.family === family)) return 0
+    return realServers.filter(real => real.method === 'NAT' && real.family === family).length
+  })
 }
 
 /** The configuration itself is too long for the facts, and contains passwords. */

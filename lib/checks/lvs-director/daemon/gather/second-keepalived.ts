@@ -1,3 +1,4 @@
+import { vipsOf } from '../../../../core/address.ts'
 import type { Model, VrrpInstance } from '../../../../parsers/keepalived/model.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { readModel } from '../../../../probe/host/config-model.ts'
@@ -50,7 +51,7 @@ function listClaims(model: Model, only: Keepalived['arguments']['only']): (reado
   const instances = only === 'checkers' ? [] : model.instances
   const virtualServers = only === 'vrrp' ? [] : model.virtualServers
   return [
-    [...new Set(instances.flatMap(each => each.vips.map(({ address }) => address)))],
+    [...new Set(vipsOf(instances))],
     virtualServers.map(({ name }) => `virtual server ${name}`),
     instances.map(nameRouter),
   ]

@@ -2,6 +2,7 @@ import { daemon, fix, look, runCommand } from '../../../../core/action.ts'
 import { type Finding, state } from '../../../../core/finding.ts'
 import type { Metric } from '../../../../core/metric.ts'
 import { count, plural } from '../../../../core/text.ts'
+import { valueIfOk } from '../../../../probe/outcome.ts'
 import { keepModules } from '../../../lasting.ts'
 import { reportLeftToScript } from '../../../standby-script.ts'
 import { report as reportDaemon } from '../../daemon/rules.ts'
@@ -77,7 +78,7 @@ function judgeWithoutKeepalived(view: DirectorView, configured: number): Finding
 
 /** Counters of IPVS since they were last set to zero. */
 export function trafficMetrics({ facts }: DirectorView): Metric[] {
-  const traffic = facts.ipvs?.ok === true ? facts.ipvs.value.traffic : undefined
+  const traffic = valueIfOk(facts.ipvs)?.traffic
   if (traffic?.ok !== true) return []
   const { connections, packetsIn, packetsOut, bytesIn, bytesOut } = traffic.value
   const counters = {

@@ -1,12 +1,10 @@
-import { daemon, look } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
 import { type Finding, joinAbout } from '../../../../core/finding.ts'
 import { judgeMetric, type Metric } from '../../../../core/metric.ts'
 import { say } from '../../../../core/phrase.ts'
-import { quoteWord } from '../../../../core/shell-word.ts'
 import { aboutInstances, type DirectorView } from '../../director-view.ts'
 import { limitsOf } from '../../options.ts'
-import { adviseOnCause, countCauses, describeCause, joinClauses } from '../causes.ts'
+import { adviseOnCause, checkAdverts, countCauses, describeCause, findCause, joinClauses } from '../causes.ts'
 import type { InstanceLog, LogFacts } from '../facts.ts'
 import { report } from '../rules.ts'
 import { describeCovered, describeWindow } from './covered-time.ts'
@@ -28,13 +26,7 @@ export function judgeFlapping(view: DirectorView, log: LogFacts): Finding {
   const upsets = changes === 0 ? [] : (busiest?.steps ?? []).filter(({ isUpset }) => isUpset)
   const causes = countCauses(upsets.map(({ cause }) => cause))
   const [main] = causes
-  const actions =
-    main === undefined
-      ? [
-          look('Find the cause in the log', daemon.log('-n 100')),
-          look('Check that adverts arrive', `tcpdump -c 20 -ni ${quoteWord(device ?? 'any')} vrrp`),
-        ]
-      : adviseOnCause(main, device)
+  const actions = main === undefined ? [findCause, checkAdverts(device)] : adviseOnCause(main, device)
   // The sentence names the worst one.
   const names = log.instances.flatMap(each =>
     judgeMetric({ ...metric, value: each.changes }) === 'OK' ? [] : each.instance,

@@ -1,5 +1,7 @@
+import { addressesOf, vipsOf } from '../../../../core/address.ts'
 import { formatEndpoint } from '../../../../core/endpoint.ts'
 import { formatCount, limits } from '../../../../core/limits.ts'
+import { sum } from '../../../../core/metric.ts'
 import { listSources, type Ruleset } from '../../../../parsers/firewall/ruleset.ts'
 import { makeRouter } from '../../../../parsers/host/route-table.ts'
 import { formatPlace } from '../../../../parsers/ipvs/connections.ts'
@@ -11,12 +13,11 @@ import { readConnections } from '../../../../probe/host/ipvs.ts'
 import { readLocalAddresses } from '../../../../probe/host/local-addresses.ts'
 import { readRoutesFor } from '../../../../probe/host/routes.ts'
 import { readSysctl } from '../../../../probe/host/sysctl.ts'
-import { failure, success } from '../../../../probe/outcome.ts'
+import { failure, success, valueIfOk } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { FirewallFacts } from '../../../packet-filter/facts.ts'
 import { addDoubt, fewClients, trimPacketFilter } from '../../../packet-filter/gather.ts'
 import type { ExpectedFacts, LocalFacts } from '../../facts.ts'
-import { vipsOf } from '../../words.ts'
 import type { BalancedService, PacketFilterFacts } from '../facts.ts'
 
 const mostMarked = 8
@@ -67,7 +68,7 @@ export async function selectPacketFilter(
   const namesClients = ruleset.some(({ rules }) =>
     rules.some(({ conditions }) => conditions.some(({ on }) => on === 'source')),
   )
-  const network = addresses.ok ? addresses.value : undefined
+  const network = valueIfOk(addresses)
   const senders =
     namesClients && network !== undefined ? (await import('./senders.ts')).listSenders(ruleset, network) : []
   const facts: PacketFilterFacts = {
@@ -96,7 +97,7 @@ export async function selectPacketFilter(
     ...listCopies(syncDaemon),
   ]
   // So few rules are smaller than the services in the facts, and faster to follow than to select.
-  const isSmall = ruleset.reduce((sum, { rules }) => sum + rules.length, 0) < 2 * services.length
+  const isSmall = sum(ruleset, chain => chain.rules.length) < 2 * services.length
   const reading = await (isSmall ? addDoubt : trimPacketFilter)(read.value, journeys, probes)
   return { ...facts, marks, firewall: success(reading) }
 }
@@ -164,7 +165,7 @@ async function findLinks(
   localServers: readonly string[],
   probes: Pick<Probes, 'readFileStart'>,
 ): Promise<PacketFilterFacts['links']> {
-  const servers = [...new Set(services.flatMap(each => each.servers.map(({ address }) => address)))]
+  const servers = [...new Set(services.flatMap(each => addressesOf(each.servers)))]
   if (servers.length === 0) return {}
   const findEntry = makeRouter(await readRoutesFor(servers, probes))
   return Object.fromEntries(
@@ -179,7 +180,7 @@ export function usesIpv6({ services = [], instances, syncDaemon }: ExpectedFacts
   const addresses: readonly (string | undefined)[] = [
     ...instances.flatMap(({ group, source, peers = [] }) => [group, source, ...peers]),
     ...vipsOf(instances),
-    ...services.flatMap(({ servers }) => servers.map(({ address }) => address)),
+    ...services.flatMap(({ servers }) => addressesOf(servers)),
     syncDaemon?.group,
   ]
   return services.some(({ family }) => family === 6) || addresses.some(each => each?.includes(':'))

@@ -1,7 +1,7 @@
 import { type Action, fix, orElse, runCommand } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { groupAlike, type NonEmpty } from '../../../../core/group-alike.ts'
-import { type Phrase, placeholder, say } from '../../../../core/phrase.ts'
+import { type Phrase, placeholder, say, thisDirector } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { joinWords, withVerb } from '../../../../core/text.ts'
 import { follow, type Stop } from '../../../../parsers/firewall/follow.ts'
@@ -142,8 +142,7 @@ function describeAdverts(journeys: NonEmpty<LostAdvert>): Phrase {
   const peers = joinWords([...new Set(journeys.flatMap(({ peer }) => peer ?? []))], 3)
   const which = { all: 'the', first: 'the first', 'by chance': 'some' }[loss]
   const adverts = `${which} VRRP adverts${packet.protocol === 'ah' ? ' (protocol AH)' : ''}`
-  if (direction === 'out')
-    return say`${adverts} of ${placeholder('host', 'this director')}${peers && ` to ${peers}`}`
+  if (direction === 'out') return say`${adverts} of ${thisDirector}${peers && ` to ${peers}`}`
   return `${adverts} of ${peers || (packet.source === undefined ? 'other directors' : 'another director')}`
 }
 

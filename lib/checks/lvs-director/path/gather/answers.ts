@@ -1,6 +1,7 @@
 import { look } from '../../../../core/action.ts'
-import { familyOf } from '../../../../core/address.ts'
+import { addressesOf, familyOf } from '../../../../core/address.ts'
 import { groupAlike } from '../../../../core/group-alike.ts'
+import { sum } from '../../../../core/metric.ts'
 import { joinWords } from '../../../../core/text.ts'
 import { parseRouteGet } from '../../../../parsers/host/route.ts'
 import { makeRouter, type RouteEntry } from '../../../../parsers/host/route-table.ts'
@@ -83,9 +84,7 @@ function mayIdleOnesHide(
 }
 
 function countWaiting(answers: readonly VirtualAnswers[]): number {
-  return answers
-    .flatMap(({ servers }) => servers)
-    .reduce((sum, each) => sum + each.unanswered + each.pending, 0)
+  return sum(answers, ({ servers }) => sum(servers, each => each.unanswered + each.pending))
 }
 
 /** Connections wait, but none of their clients had an answer before. That is a scan, or a service that has never worked. */
@@ -151,8 +150,8 @@ function isUndecided(answers: readonly VirtualAnswers[]): boolean {
   const all = answers.flatMap(({ virtual, servers }) => servers.map(server => ({ virtual, ...server })))
   const groups = [...groupAlike(all, ({ virtual }) => virtual), ...groupAlike(all, ({ address }) => address)]
   return groups.some(group => {
-    const unanswered = group.reduce((sum, each) => sum + each.unanswered, 0)
-    const pending = group.reduce((sum, each) => sum + each.pending, 0)
+    const unanswered = sum(group, each => each.unanswered)
+    const pending = sum(group, each => each.pending)
     return unanswered < enoughWitnessed && pending + unanswered >= enoughWitnessed
   })
 }
@@ -174,7 +173,7 @@ function selectUsed(answers: readonly VirtualAnswers[], table: Table): VirtualAn
       used.has(server.address) ? { ...server, port: ports.get(server.address) } : [],
     )
     if (servers.length === 0) return []
-    const addresses = new Set(servers.map(({ address }) => address))
+    const addresses = new Set(addressesOf(servers))
     const usesNat: boolean = candidates
       .flatMap(service => service.servers)
       .every(({ address, forward }) => forward === 'NAT' || !addresses.has(address))

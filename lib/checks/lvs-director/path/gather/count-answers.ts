@@ -1,3 +1,4 @@
+import { groupAlike } from '../../../../core/group-alike.ts'
 import {
   type Connection,
   findGuessedTimes,
@@ -189,7 +190,7 @@ function countRetries(
   isWitness: (attempt: Attempt) => boolean,
 ): Retries | undefined {
   const fresh = attempts.filter(({ packet }) => packet !== undefined)
-  const repeated = [...Map.groupBy(fresh, ({ client }) => client).values()]
+  const repeated = groupAlike(fresh, ({ client }) => client)
     .flatMap(own => (own.length > mostOfClient ? [] : own))
     .filter(({ packet }) => packet === 'repeated')
   return fresh.length === 0

@@ -1,3 +1,4 @@
+import { sum } from '../../../../core/metric.ts'
 import type { Bottleneck, Rejections } from '../facts.ts'
 
 /** The counters of the kernel at one moment. */
@@ -40,8 +41,8 @@ export function countRejections(bottleneck: Bottleneck, readings: readonly Readi
   return {
     ...bottleneck,
     seconds: Math.round(end / 1000),
-    errors: early.reduce((sum, { errors }) => sum + errors, 0),
-    rejected: early.reduce((sum, { rejected }) => sum + rejected, 0),
-    passed: steps.reduce((sum, { passed }) => sum + passed, 0),
+    errors: sum(early, step => step.errors),
+    rejected: sum(early, step => step.rejected),
+    passed: sum(steps, step => step.passed),
   }
 }

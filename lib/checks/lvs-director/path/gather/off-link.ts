@@ -1,3 +1,4 @@
+import { addressesOf } from '../../../../core/address.ts'
 import { networkOf } from '../../../../core/subnet.ts'
 import type { Interface } from '../../../../parsers/host/interface.ts'
 import { isPartOf, makeRouter, type RouteEntry } from '../../../../parsers/host/route-table.ts'
@@ -5,7 +6,7 @@ import type { Deadline } from '../../../../probe/deadline.ts'
 import { readRoute } from '../../../../probe/host/iproute.ts'
 import { readRoutesFor } from '../../../../probe/host/routes.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import { addressesOf } from '../../words.ts'
+import { singlePing } from '../../../single-ping.ts'
 import type { ListedServer, OffLink } from '../facts.ts'
 import { addAlike } from './real-servers.ts'
 
@@ -67,7 +68,7 @@ async function findRouter(
   const route = await readRoute(server.address, probes, deadline)
   if (!route.ok || route.value.gateway === undefined) return undefined
   // With a TTL of 1, a router drops the packet. If the next hop is the real server itself, it answers.
-  const request = { target: server.address, packets: 1, interval: 1, seconds: 1, size: 56, ttl: 1 }
+  const request = { ...singlePing(server.address), ttl: 1 }
   const ping = await probes.ping(request, deadline)
   if (ping.ok && ping.value.received > 0) return undefined
   const seen = ping.ok && ping.value.notices.some(({ text }) => /exceeded|hop limit/i.test(text))

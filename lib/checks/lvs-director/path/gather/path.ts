@@ -1,4 +1,4 @@
-import { familyOf } from '../../../../core/address.ts'
+import { addressesOf, familyOf } from '../../../../core/address.ts'
 import { holdingsOf } from '../../../../parsers/host/interface.ts'
 import { makeRouter } from '../../../../parsers/host/route-table.ts'
 import type { Table, TableService } from '../../../../parsers/ipvs/table.ts'
@@ -106,7 +106,7 @@ export async function selectOwnServices(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Table> {
-  const configured = new Set(realServers.map(({ address }) => address))
+  const configured = new Set(addressesOf(realServers))
   const isKnown = ({ servers }: TableService) => servers.every(({ address }) => configured.has(address))
   const all = [...table.services.values()]
   if (pid !== undefined || all.every(isKnown)) return table

@@ -4,6 +4,7 @@ import { formats } from '../../../../parsers/host/formats.ts'
 import type { RouteEntry } from '../../../../parsers/host/route-table.ts'
 import { readKernelFile } from '../../../../probe/host/sources.ts'
 import { readSysctl } from '../../../../probe/host/sysctl.ts'
+import { valueIfOk } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { readSetting } from '../../../kernel/gather.ts'
 import type { ExpectedFacts, ExpectedInstance } from '../../facts.ts'
@@ -16,7 +17,7 @@ export async function readPathSettings(
 ): Promise<PathSettings> {
   const ask = async (...words: readonly string[]) => {
     const answer = await readSysctl(['net', 'ipv4', ...words], probes)
-    return answer.ok ? answer.value : undefined
+    return valueIfOk(answer)
   }
   const natServers = realServers.flatMap(({ method, address }) =>
     method === 'NAT' && familyOf(address) === 4 ? [address] : [],

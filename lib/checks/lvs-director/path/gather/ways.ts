@@ -1,4 +1,4 @@
-import { familyOf } from '../../../../core/address.ts'
+import { addressesOf, familyOf, vipsOf } from '../../../../core/address.ts'
 import { isInSubnet } from '../../../../core/subnet.ts'
 import { macsOf } from '../../../../parsers/arp/round.ts'
 import { type Interface, isLoopback, isRunning } from '../../../../parsers/host/interface.ts'
@@ -11,10 +11,10 @@ import { askWhoAnswers } from '../../../../probe/host/first-hop.ts'
 import { readInterfaces, readRoute } from '../../../../probe/host/iproute.ts'
 import { readLink } from '../../../../probe/host/link.ts'
 import { readNeighbours } from '../../../../probe/host/neighbours.ts'
+import { valueIfOk } from '../../../../probe/outcome.ts'
 import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { locateVips, roleOf } from '../../roles/vip-locations.ts'
-import { vipsOf } from '../../words.ts'
 import type { PathFacts, VirtualAnswers, WayFacts } from '../facts.ts'
 import { addAlike } from './real-servers.ts'
 import type { PathRequest } from './request.ts'
@@ -31,7 +31,7 @@ export async function findWays(
   deadline: Deadline,
 ): Promise<WayFacts[]> {
   const regular = (expected.realServers ?? []).filter(({ isSorry }) => isSorry !== true)
-  const servers = [...new Set(regular.map(({ address }) => address))]
+  const servers = [...new Set(addressesOf(regular))]
   const used = new Set(listUsed(table.services.values()))
   const silent = new Set(
     answers.flatMap(({ servers }) =>
@@ -78,7 +78,7 @@ async function describe(
   deadline: Deadline,
 ): Promise<WayFacts> {
   const route = await readRoute(address, probes, deadline)
-  const device = route.ok ? route.value.device : undefined
+  const device = valueIfOk(route)?.device
   const neighbour = about.neighbours.find(each => each.address === address && each.device === device)
   const isLocal = route.ok && route.value.type === 'local'
   return {

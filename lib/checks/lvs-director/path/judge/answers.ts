@@ -1,14 +1,18 @@
 import { type Action, elsewhere, fix, look, orElse } from '../../../../core/action.ts'
+import { addressesOf } from '../../../../core/address.ts'
 import { parseEndpoint } from '../../../../core/endpoint.ts'
 import { type About, type Finding, joinAbout } from '../../../../core/finding.ts'
-import { hostAt, placeholder, say, thisHost } from '../../../../core/phrase.ts'
+import { groupAlike } from '../../../../core/group-alike.ts'
+import { sum } from '../../../../core/metric.ts'
+import { hostAt, say, thisDirector, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { count, joinWords } from '../../../../core/text.ts'
+import { valueIfOk } from '../../../../probe/outcome.ts'
 import { showSnat } from '../../../kernel/commands.ts'
 import { isFullyRead } from '../../../packet-filter/facts.ts'
 import type { DirectorView } from '../../director-view.ts'
 import type { LocalFacts } from '../../facts.ts'
-import { addressesOf, listHosts, nameRealServers } from '../../words.ts'
+import { listHosts, nameRealServers } from '../../words.ts'
 import { enough, enoughWitnessed, type ServerAnswers, type VirtualAnswers } from '../facts.ts'
 import { report } from '../rules.ts'
 
@@ -20,7 +24,7 @@ interface Connections {
 
 /** Health checks go to the address of the real server. Only the connections of clients show whether its VIP works. */
 export function judgeAnswers({ facts }: DirectorView): Finding[] {
-  const answers = facts.path?.answers?.ok === true ? facts.path.answers.value : []
+  const answers = valueIfOk(facts.path?.answers) ?? []
   const lost = findSilentServers(answers)
   const reported = new Set(lost.map(({ server }) => server.address))
   const others = answers.filter(
@@ -45,7 +49,7 @@ function findSilentServers(answers: readonly VirtualAnswers[]): Connections[] {
   const lost = answers.flatMap(virtual =>
     virtual.servers.flatMap(server => (server.unanswered > 0 ? [{ virtual, server }] : [])),
   )
-  return [...Map.groupBy(lost, ({ server }) => server.address).values()]
+  return groupAlike(lost, ({ server }) => server.address)
     .filter(own => sum(own, ({ server }) => server.witnessed) >= enoughWitnessed || own.some(isOdd))
     .flat()
 }
@@ -65,10 +69,6 @@ function isOdd({ server: own, virtual: { servers } }: Connections): boolean {
   const lost = sum(others, each => each.lostClients)
   if (own.clients < fewest || answered < fewest) return false
   return ((lost + 1) / (answered + lost + 1)) ** own.clients < chance
-}
-
-function sum<T>(all: readonly T[], read: (each: T) => number): number {
-  return all.reduce((total, each) => total + read(each), 0)
 }
 
 /** No real server answers, and a scan or a flood cannot explain that. */
@@ -184,8 +184,7 @@ function reportOneWay(silent: readonly VirtualAnswers[]): Finding | undefined {
   const servers: string[] = [...new Set(silent.flatMap(each => addressesOf(each.servers)))]
   const isOne: boolean = silent.every(isOfOneClient)
   const number: number = countUnanswered(silent)
-  const director = placeholder('host', 'this director')
-  const text = say`${describeSilence(silent)}: the route back from ${listHosts(servers, 2)} probably bypasses ${director} (NAT)`
+  const text = say`${describeSilence(silent)}: the route back from ${listHosts(servers, 2)} probably bypasses ${thisDirector} (NAT)`
   const counted: string = silent.every(({ isOneWay }) => isOneWay)
     ? ', and IPVS has counted no packet back'
     : ''
@@ -247,7 +246,7 @@ function judgeWayBack({ path }: LocalFacts): Finding | undefined {
   // The check follows one answer, so it does not know which other services and real servers have this problem.
   const values = { client, realServer: server, end, via }
   if (end === 'same network') {
-    const text = say`IPVS forwards ${client} to ${hostAt(server)} with NAT, but both are in one network: answers bypass ${placeholder('host', 'this director')}`
+    const text = say`IPVS forwards ${client} to ${hostAt(server)} with NAT, but both are in one network: answers bypass ${thisDirector}`
     const actions = [fix(`Use lb_kind DR, or route the answers of ${server} through the director`)]
     return report('nat-answers-lost', text, { values, actions })
   }

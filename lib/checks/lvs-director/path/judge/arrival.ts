@@ -1,7 +1,7 @@
 import { elsewhere, fix, joinCommands, look, runCommand } from '../../../../core/action.ts'
-import { familyOf } from '../../../../core/address.ts'
+import { addressesOf, familyOf } from '../../../../core/address.ts'
 import type { Finding } from '../../../../core/finding.ts'
-import { placeholder, say, thisHost } from '../../../../core/phrase.ts'
+import { say, thisDirector, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { joinWords } from '../../../../core/text.ts'
 import { answersArp, sysctlName } from '../../../../parsers/host/arp-settings.ts'
@@ -9,7 +9,7 @@ import { keepNetwork, setSysctls } from '../../../lasting.ts'
 import { type DirectorView, isInNetworkOf, isRealServer } from '../../director-view.ts'
 import { report as reportRole } from '../../roles/rules.ts'
 import { holdingsOf } from '../../roles/vip-locations.ts'
-import { addressesOf, nameAddresses, removalCommand } from '../../words.ts'
+import { nameAddresses, removalCommand } from '../../words.ts'
 import { report } from '../rules.ts'
 
 export function judgeArrival(view: DirectorView): Finding[] {
@@ -47,7 +47,7 @@ function judgeUnrouted({ facts }: DirectorView): Finding[] {
 function judgeTwin({ facts }: DirectorView): Finding | undefined {
   if (facts.path?.twin === undefined) return undefined
   const { address, mac } = facts.path.twin
-  const text = say`another host (${mac}) has the address ${address} of ${placeholder('host', 'this director')} too: it may get the answers to health checks`
+  const text = say`another host (${mac}) has the address ${address} of ${thisDirector} too: it may get the answers to health checks`
   const actions = [elsewhere(fix(`Find this host, such as a cloned machine, and remove ${address} there`))]
   return report('director-address-twice', text, { values: { address, mac }, actions })
 }

@@ -1,13 +1,15 @@
 import { elsewhere, look, runCommand } from '../../../../core/action.ts'
-import { familyOf } from '../../../../core/address.ts'
+import { addressesOf, familyOf } from '../../../../core/address.ts'
 import type { Finding } from '../../../../core/finding.ts'
+import { groupAlike } from '../../../../core/group-alike.ts'
+import { sum } from '../../../../core/metric.ts'
 import { say, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { networkOf } from '../../../../core/subnet.ts'
 import { mtuReset } from '../../../kernel/commands.ts'
 import { keepNetwork } from '../../../lasting.ts'
 import { type DirectorView, ifServing } from '../../director-view.ts'
-import { addressesOf, listHosts } from '../../words.ts'
+import { listHosts } from '../../words.ts'
 import type { PingedServer } from '../facts.ts'
 import { report } from '../rules.ts'
 
@@ -30,8 +32,8 @@ function judgeLosses(view: DirectorView): Finding | undefined {
   const asked = [...new Map(sorted.map(each => [each.address, each])).values()]
   const lossy = asked.filter(({ sent, received }) => received < sent)
   if (lossy.length === 0) return undefined
-  const lost = lossy.reduce((sum, each) => sum + each.sent - each.received, 0)
-  const sent = lossy.reduce((sum, each) => sum + each.sent, 0)
+  const lost = sum(lossy, each => each.sent - each.received)
+  const sent = sum(lossy, each => each.sent)
   const realServers = listAffected(lossy, asked)
   const subject =
     realServers === undefined
@@ -49,7 +51,7 @@ function judgeLosses(view: DirectorView): Finding | undefined {
 
 /** Connections open and health checks pass, but uploads and long requests hang. */
 function judgeLargePackets(view: DirectorView): Finding[] {
-  return [...Map.groupBy(view.facts.path?.cables ?? [], keyOfNetwork).values()].flatMap(asked => {
+  return groupAlike(view.facts.path?.cables ?? [], keyOfNetwork).flatMap(asked => {
     const { lost = [], siblings } = Object.groupBy(asked, ({ losesLarge }) =>
       losesLarge ? 'lost' : 'siblings',
     )

@@ -1,10 +1,10 @@
-import { cutting, fix, look, runCommand, untilReboot } from '../../../../core/action.ts'
+import { fix, look, runCommand, untilReboot } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { say, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { count, joinWords } from '../../../../core/text.ts'
 import { setTimeouts } from '../../../ipvs-commands.ts'
-import { looseRpFilter } from '../../../kernel/commands.ts'
+import { cuttingRoute, looseRpFilter } from '../../../kernel/commands.ts'
 import { commandToSet, type Setting, setSysctls } from '../../../lasting.ts'
 import { type DirectorView, ifServing, isRealServer, listVips } from '../../director-view.ts'
 import { report } from '../rules.ts'
@@ -44,10 +44,7 @@ function judgeReversePath(view: DirectorView): Finding | undefined {
   const actions = isDefault
     ? [setSysctls(accept)]
     : [
-        fix(
-          'If the route is wrong, run',
-          cutting(`ip route del ${network} dev ${quoteWord(via)}`, 'any service that needs this route'),
-        ),
+        fix('If the route is wrong, run', cuttingRoute(`ip route del ${network} dev ${quoteWord(via)}`)),
         untilReboot(
           fix('If it is right, run', commandToSet(accept)),
           fix('Make the same change in the network settings or in /etc/sysctl.d, for the next boot'),

@@ -1,5 +1,5 @@
 import { type Action, runCommand } from '../../../../core/action.ts'
-import { familyOf } from '../../../../core/address.ts'
+import { addressesOf, familyOf } from '../../../../core/address.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { type Phrase, placeholder, say, thisHost } from '../../../../core/phrase.ts'
 import { joinWords } from '../../../../core/text.ts'
@@ -7,7 +7,6 @@ import { answersArp, sysctlName } from '../../../../parsers/host/arp-settings.ts
 import { looseRpFilter } from '../../../kernel/commands.ts'
 import { commandToSet, keepSysctls, type Setting } from '../../../lasting.ts'
 import { type DirectorView, type InstanceView, isInNetworkOf } from '../../director-view.ts'
-import { addressesOf } from '../../words.ts'
 import type { VmacSettings } from '../facts.ts'
 import { report } from '../rules.ts'
 

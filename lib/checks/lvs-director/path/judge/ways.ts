@@ -1,4 +1,5 @@
 import { type Action, fix, look, runCommand } from '../../../../core/action.ts'
+import { addressesOf, vipsOf } from '../../../../core/address.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { groupAlike } from '../../../../core/group-alike.ts'
 import { hostAt, type Phrase, placeholder, say, thisHost } from '../../../../core/phrase.ts'
@@ -7,10 +8,10 @@ import { clean } from '../../../../core/text.ts'
 import type { Values } from '../../../../core/values.ts'
 import { isUnanswered } from '../../../../parsers/host/neighbour.ts'
 import { dropsPackets, parseRouteError } from '../../../../parsers/host/route.ts'
-import { neighbourRemoval } from '../../../kernel/commands.ts'
+import { linkRaising, neighbourRemoval } from '../../../kernel/commands.ts'
 import { keepNetwork } from '../../../lasting.ts'
 import { allowForChange, type DirectorView, ifServing } from '../../director-view.ts'
-import { addressesOf, listHosts, nameRealServers, vipsOf } from '../../words.ts'
+import { listHosts, nameRealServers } from '../../words.ts'
 import type { WayFacts } from '../facts.ts'
 import { report } from '../rules.ts'
 
@@ -87,7 +88,7 @@ function findDownInterface({ network }: WayFacts): WayFault | undefined {
     text: subject => say`${network.interface} is down or has no carrier: it leads to ${subject}`,
     values: { cause: 'interface down', interface: network.interface },
     actions: [
-      keepNetwork(runCommand(`ip link set ${quoteWord(network.interface)} up`)),
+      keepNetwork(runCommand(linkRaising(network.interface))),
       look('Then check its cable', `ip link show ${quoteWord(network.interface)}`),
     ],
   }

@@ -1,3 +1,5 @@
+import { ownAddressesOf, vipsOf } from '../../../../core/address.ts'
+import { groupAlike } from '../../../../core/group-alike.ts'
 import {
   type Interface,
   isLoopback,
@@ -29,7 +31,6 @@ import type { ListedServer } from '../../path/facts.ts'
 import { findIpv6Losses, findMisplacedVips } from '../../path/gather/ipv6.ts'
 import { findOffLink } from '../../path/gather/off-link.ts'
 import { findLocalServers } from '../../path/gather/real-servers.ts'
-import { vipsOf } from '../../words.ts'
 import type { MissingVip, OwnVips } from '../facts.ts'
 import { isChangingRole, locateVips, roleOf } from '../vip-locations.ts'
 
@@ -109,7 +110,7 @@ async function readOwn(
   const offLink = await findOffLink(servers, found.value, probes, deadline)
   const withoutIpv6 = await findIpv6Losses(instances, found.value, probes)
   const misplaced = findMisplacedVips(holdings, found.value)
-  const own = found.value.flatMap(each => each.addresses.map(({ address }) => address))
+  const own = ownAddressesOf(found.value)
   const routed = selectRouted([...vips], found.value)
   const bonded = listBonded(found.value)
   const strange = {
@@ -128,7 +129,7 @@ const mostAddresses = 20
 function toFacts(found: Interface, vips: ReadonlySet<string>): InterfaceFacts {
   const isUp = found.flags.includes('UP')
   const own = found.addresses.filter(({ address }) => !vips.has(address))
-  const addresses = [...Map.groupBy(own, ({ family }) => family).values()]
+  const addresses = groupAlike(own, ({ family }) => family)
     .flatMap(same => same.slice(0, mostAddresses))
     .map(({ address, prefix }) => ({ address, prefix }))
   return { name: found.name, state: isRunning(found) ? 'up' : isUp ? 'no-carrier' : 'down', addresses }

@@ -3,6 +3,7 @@ import { type Deadline, remaining } from '../../../../probe/deadline.ts'
 import { readKernelCounters } from '../../../../probe/host/kernel-counters.ts'
 import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
+import { singlePing } from '../../../single-ping.ts'
 import type { ExpectedFacts, ExpectedInstance, NetworkFacts } from '../../facts.ts'
 import type { LogFacts } from '../../log/facts.ts'
 import type { SenderFacts } from '../facts.ts'
@@ -67,7 +68,7 @@ async function findHolder(
   deadline: Deadline,
 ): Promise<boolean | undefined> {
   const target = sender.startsWith('fe80:') ? `${sender}%${device}` : sender
-  const request = { target, packets: 1, interval: 1, seconds: 1, size: 56 }
+  const request = singlePing(target)
   // This one comes first: the kernel would ask for the MAC address in the name of the VIP, and get no answer.
   const usual = await probes.ping(request, deadline)
   if (!usual.ok || usual.value.received === 0) return undefined

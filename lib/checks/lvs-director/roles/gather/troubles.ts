@@ -11,6 +11,7 @@ import { explainHiding, listProcesses } from '../../../../probe/host/processes.t
 import { readKernelFile } from '../../../../probe/host/sources.ts'
 import { findUnstarted, hasUnitFile, readServiceState } from '../../../../probe/host/systemd.ts'
 import type { Probes } from '../../../../probe/probes.ts'
+import { singlePing } from '../../../single-ping.ts'
 import type { ExpectedFacts, ExpectedInstance, NetworkFacts } from '../../facts.ts'
 import type { LogFacts } from '../../log/facts.ts'
 import type { StoppedProgram, StuckInstance, VipElsewhere } from '../facts.ts'
@@ -44,7 +45,7 @@ export async function findElsewhere(
 }
 
 async function askFor(address: string, probes: Probes, deadline: Deadline): Promise<VipElsewhere> {
-  const request = { target: address, packets: 1, interval: 1, seconds: patience, size: 56 }
+  const request = singlePing(address, patience)
   const ping = await probes.ping(request, deadline)
   if (!ping.ok) return { address, answeredBy: 'unknown' }
   if (ping.value.received > 0) return { address, answeredBy: 'another host' }

@@ -7,7 +7,7 @@ import { quoteWord } from '../../../../core/shell-word.ts'
 import { joinWords, plural, withVerb } from '../../../../core/text.ts'
 import type { Trouble } from '../../../../parsers/log/event.ts'
 import { aboutFaultCause } from '../../../../parsers/log/fault-troubles.ts'
-import { linkRaising, restoreRoutes } from '../../../kernel/commands.ts'
+import { checkCable, linkRaising, restoreRoutes } from '../../../kernel/commands.ts'
 import { keepNetwork } from '../../../lasting.ts'
 import {
   aboutInstances,
@@ -133,10 +133,7 @@ function judgeInterfaces(view: DirectorView): Finding[] {
     const [problem, actions] =
       link === 'down'
         ? ['is down', adviseRaising(device, view)]
-        : [
-            'has no carrier',
-            [look('Check the cable and the switch port', `ip -br link show ${quoteWord(device)}`)],
-          ]
+        : ['has no carrier', [checkCable(`ip -br link show ${quoteWord(device)}`)]]
     return report('interface-down', `${subject} ${problem}`, { ...facts, actions })
   })
 }

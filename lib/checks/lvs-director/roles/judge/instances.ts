@@ -1,6 +1,6 @@
 import { daemon, elsewhere, fix, look } from '../../../../core/action.ts'
 import { type Finding, state } from '../../../../core/finding.ts'
-import type { Metric } from '../../../../core/metric.ts'
+import { countMetric, type Metric } from '../../../../core/metric.ts'
 import { say, thisHost } from '../../../../core/phrase.ts'
 import { count, joinWords, withVerb } from '../../../../core/text.ts'
 import {
@@ -127,7 +127,7 @@ export function vipMetrics({ instances, network, expected, facts }: DirectorView
   const { held = [], missing = [] } = facts.ownVips ?? {}
   const all: number = locations.length + held.length + missing.length
   return [
-    { label: 'vips', value: all, unit: '', min: 0 },
-    { label: 'vips_bound', value: holdingsOf(locations).length + held.length, unit: '', min: 0, max: all },
+    countMetric('vips', all),
+    { ...countMetric('vips_bound', holdingsOf(locations).length + held.length), max: all },
   ]
 }

@@ -1,4 +1,5 @@
 import { type Action, daemon, elsewhere, fix, look, orElse, runCommand } from '../../../../core/action.ts'
+import { addressesOf } from '../../../../core/address.ts'
 import { type Finding, state } from '../../../../core/finding.ts'
 import { say, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
@@ -7,7 +8,6 @@ import { keepVips } from '../../../lasting.ts'
 import { allowForChange, type DirectorView, type InstanceView, namesOf } from '../../director-view.ts'
 import {
   additionCommand,
-  addressesOf,
   describeLastRole,
   describeLocation,
   nameAddresses,

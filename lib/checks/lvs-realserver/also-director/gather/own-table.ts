@@ -1,4 +1,4 @@
-import { isOfLoopback } from '../../../../core/address.ts'
+import { isOfLoopback, ownAddressesOf } from '../../../../core/address.ts'
 import { groupAlike } from '../../../../core/group-alike.ts'
 import { formats } from '../../../../parsers/host/formats.ts'
 import { holdingsOf, type Interface } from '../../../../parsers/host/interface.ts'
@@ -15,6 +15,7 @@ import { readKernelFile } from '../../../../probe/host/sources.ts'
 import { readSysctl } from '../../../../probe/host/sysctl.ts'
 import { failure } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
+import { singlePing } from '../../../single-ping.ts'
 import type { Loop, OwnTableFacts } from '../../facts.ts'
 import { isHolder } from '../../interfaces/director-links.ts'
 
@@ -51,7 +52,7 @@ export async function readOwnTable(
   const balanced = vips.filter(vip => byVip.has(vip))
   const marks = byVip.has('mark')
   if (balanced.length === 0 && !marks) return undefined
-  const own = new Set(interfaces.flatMap(each => each.addresses.map(({ address }) => address)))
+  const own = new Set(ownAddressesOf(interfaces))
   const isOwn = (address: string): boolean => own.has(address) || isOfLoopback(address)
   // With a hash, both directors choose the same real server for a client.
   const mayChooseOther = ({ scheduler, servers }: TableService): boolean =>
@@ -130,11 +131,7 @@ async function findUnlisted(
   const addresses: string[] = [...new Set([...servers].flat(2))]
   if (addresses.length === 0 || addresses.length > mostPinged) return []
   // The kernel learns the MAC address even if the host drops ping.
-  await Promise.all(
-    addresses.map(each =>
-      probes.ping({ target: each, packets: 1, interval: 1, seconds: 1, size: 56 }, deadline),
-    ),
-  )
+  await Promise.all(addresses.map(each => probes.ping(singlePing(each), deadline)))
   const neighbours = await readNeighbours(probes, deadline)
   if (!neighbours.ok) return []
   return [...servers].flatMap(([vip, others]) => (isHeldByStranger(vip, others, neighbours.value) ? vip : []))

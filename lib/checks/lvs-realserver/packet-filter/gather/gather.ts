@@ -1,3 +1,4 @@
+import { addressesOf } from '../../../../core/address.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { readClients } from '../../../../probe/host/clients.ts'
 import { success } from '../../../../probe/outcome.ts'
@@ -57,7 +58,7 @@ export async function selectPacketFilter(
 async function findFewClients(probes: Probes, deadline: Deadline): Promise<LocalFacts['clients']> {
   const others = (await readClients(probes, deadline)).filter(({ address, served }) => address !== served)
   const known = [...Map.groupBy(others, ({ served }) => served)].map(
-    ([served, own]) => [served, [...new Set(own.map(({ address }) => address))]] as const,
+    ([served, own]) => [served, [...new Set(addressesOf(own))]] as const,
   )
   return Object.fromEntries(known.filter(([, clients]) => clients.length <= fewClients))
 }

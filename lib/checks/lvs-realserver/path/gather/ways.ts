@@ -16,6 +16,7 @@ import type { Outcome } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { readSetting } from '../../../kernel/gather.ts'
 import { fewClients } from '../../../packet-filter/gather.ts'
+import { singlePing } from '../../../single-ping.ts'
 import type { Way } from '../facts.ts'
 import { type ChosenClient, chooseClients, type Served } from './choose-clients.ts'
 
@@ -160,7 +161,7 @@ function makeAsker(
     const state = await find(first)
     if (state !== undefined && present.includes(state)) return state
     const target = address.startsWith('fe80') ? `${address}%${device}` : address
-    const reply = await probes.ping({ target, packets: 1, interval: 1, seconds: 1, size: 56 }, deadline)
+    const reply = await probes.ping(singlePing(target), deadline)
     if (reply.ok && reply.value.received > 0) return 'REACHABLE'
     return find(readNeighbours(probes, deadline))
   }

@@ -8,7 +8,7 @@ import { count } from '../../../../core/text.ts'
 import { effective } from '../../../../parsers/host/arp-settings.ts'
 import { isPermanent, isUnanswered } from '../../../../parsers/host/neighbour.ts'
 import { parseRouteError } from '../../../../parsers/host/route.ts'
-import { ipFor, looseRpFilter, neighbourRemoval } from '../../../kernel/commands.ts'
+import { cuttingRoute, ipFor, looseRpFilter, neighbourRemoval } from '../../../kernel/commands.ts'
 import { keepNetwork, setSysctls } from '../../../lasting.ts'
 import type { Way } from '../facts.ts'
 import { report } from '../rules.ts'
@@ -101,7 +101,7 @@ function judgeArrival(way: Way): ClientLoss | undefined {
         ? keepNetwork(
             fix(
               `Remove the route, because ${way.client} is in the network of ${quoteWord(link)}`,
-              cutting(removal, 'any service that needs this route'),
+              cuttingRoute(removal),
             ),
           )
         : setSysctls([looseRpFilter(link)]),

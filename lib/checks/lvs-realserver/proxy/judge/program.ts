@@ -1,9 +1,10 @@
 import { findBalancer } from '../../../../balancers/balancers.ts'
 import type { ProgramFacts } from '../../../../balancers/program.ts'
 import { listServing, type Server } from '../../../../balancers/tree.ts'
-import { elsewhere, fix, look, orElse } from '../../../../core/action.ts'
+import { type Action, elsewhere, fix, look, orElse } from '../../../../core/action.ts'
 import type { About, Finding } from '../../../../core/finding.ts'
 import { formatCount } from '../../../../core/limits.ts'
+import { sum } from '../../../../core/metric.ts'
 import { say, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { count, joinWords, plural, withVerb } from '../../../../core/text.ts'
@@ -40,6 +41,13 @@ function judgeRivals({ name, rivals = [] }: ProgramFacts): Finding[] {
   })
 }
 
+const raiseMaxconn: Action = orElse(fix('Raise their maxconn, or add a back end'))
+
+function showConnections([service]: readonly string[]): Action {
+  const port: string = service?.split(':').at(-1) ?? ''
+  return look('See who has the connections', `ss -Htn state established sport = :${port}`)
+}
+
 function judgeLimits({ name, pools, full = [] }: ProgramFacts, held: ReadonlySet<string>): Finding[] {
   const describe = (about: About, values: Values) => ({
     about,
@@ -50,13 +58,10 @@ function judgeLimits({ name, pools, full = [] }: ProgramFacts, held: ReadonlySet
     const { name: pool, services, queued } = own
     const serving: Server[] = listServing(own)
     if (!queued || serving.length === 0) return []
-    const limit: number = serving.reduce((sum, each) => sum + (each.limit ?? 0), 0)
+    const limit: number = sum(serving, each => each.limit ?? 0)
     const reason: string = `${withVerb(listNames(serving), 'has', 'have', 3)} reached the limit of ${count(limit, 'connection')} (maxconn)`
     const text = say`${count(queued, 'request')} ${plural(queued, 'waits', 'wait')} in the queue of ${name} on ${thisHost}: ${reason}`
-    const actions = [
-      elsewhere(look(`Find out why the back ends of ${pool} are slow`)),
-      orElse(fix('Raise their maxconn, or add a back end')),
-    ]
+    const actions = [elsewhere(look(`Find out why the back ends of ${pool} are slow`)), raiseMaxconn]
     return report('proxy-full', text, {
       ...describe(describeAbout([{ services }]), { pool, queued, limit }),
       actions,
@@ -65,11 +70,7 @@ function judgeLimits({ name, pools, full = [] }: ProgramFacts, held: ReadonlySet
   const limits = full.slice(0, 1).map(({ services, limit }) => {
     const about: About = describeAbout([{ services }])
     const text = say`${name} on ${thisHost} has reached its limit of ${count(limit, 'connection')} (maxconn), so new clients of ${joinWords(nameServices(about), 2)} wait`
-    const port: string = services[0]?.split(':').at(-1) ?? ''
-    const actions = [
-      look('See who has the connections', `ss -Htn state established sport = :${port}`),
-      fix('If they are real clients, raise maxconn, and reload'),
-    ]
+    const actions = [showConnections(services), fix('If they are real clients, raise maxconn, and reload')]
     return report('proxy-full', text, { ...describe(about, { limit }), actions })
   })
   return [...limits, ...queues]
@@ -93,15 +94,11 @@ function judgeHeadroom({ name, reload, pools, full = [], nearlyFull = [] }: Prog
       pool: say`the back ends of ${part} use ${use} that ${name} on ${thisHost} allows (maxconn)`,
     }[scope]
     const place: string = scope === 'process' ? 'in the section global' : `of the frontend ${part}`
-    const port: string = services[0]?.split(':').at(-1) ?? ''
     const actions =
       scope === 'pool'
-        ? [
-            elsewhere(look(`Find out whether the back ends of ${part} are slow`)),
-            orElse(fix('Raise their maxconn, or add a back end')),
-          ]
+        ? [elsewhere(look(`Find out whether the back ends of ${part} are slow`)), raiseMaxconn]
         : [
-            look('See who has the connections', `ss -Htn state established sport = :${port}`),
+            showConnections(services),
             fix(`If they are real clients, raise maxconn ${place}, and reload`, reload),
           ]
     return report('proxy-nearly-full', say`${subject}. At the limit, new clients will wait`, {
@@ -120,13 +117,14 @@ function judgeChange({ name, unit, services, change }: ProgramFacts): Finding | 
     values: { role: 'proxy', program: name, error: error ?? reload?.error },
   }
   const again: string = unit === undefined ? test : `${test} && systemctl reload ${quoteWord(unit)}`
+  const correct: Action = fix('Correct the error in its settings, then run', again)
   if (error !== undefined) {
     const start = reload
       ? say`the last reload of ${name} on ${thisHost} has failed, and a restart would fail too`
       : say`${name} on ${thisHost} would not start again`
     return report('proxy-would-not-start', say`${start}: ${error}`, {
       ...facts,
-      actions: [fix('Correct the error in its settings, then run', again)],
+      actions: [correct],
     })
   }
   const text = say`the last reload of ${name} on ${thisHost} has failed, so it still uses its earlier files${reload?.error ? `: ${reload.error}` : ''}`
@@ -135,6 +133,6 @@ function judgeChange({ name, unit, services, change }: ProgramFacts): Finding | 
     errorLog === undefined ? `journalctl -n 30 _TRANSPORT=stdout -u ${quoteWord(unit)}` : `tail ${errorLog}`
   return report('proxy-reload-failed', text, {
     ...facts,
-    actions: [look('Read why', log), fix('Correct the error in its settings, then run', again)],
+    actions: [look('Read why', log), correct],
   })
 }

@@ -1,7 +1,7 @@
 import { type Contrast, describeDefect, locateDefect } from '../../../../balancers/defect.ts'
 import { isUsable, type Pool, type Server, splitAddress } from '../../../../balancers/tree.ts'
 import { type Action, elsewhere, fix, look } from '../../../../core/action.ts'
-import { isOfLoopback } from '../../../../core/address.ts'
+import { addressesOf, isOfLoopback } from '../../../../core/address.ts'
 import { describeAge } from '../../../../core/days.ts'
 import { parseEndpoint } from '../../../../core/endpoint.ts'
 import type { About } from '../../../../core/finding.ts'
@@ -32,7 +32,7 @@ export function nameServices({ services = [], vips = [] }: About): string[] {
 
 /** `192.0.2.21:80`, or `192.0.2.21, ports 80 and 443` */
 export function describeAddresses(servers: readonly Server[]): string {
-  const addresses: string[] = [...new Set(servers.map(({ address }) => address))]
+  const addresses: string[] = [...new Set(addressesOf(servers))]
   const places = addresses.map(splitAddress)
   const host: string | undefined = places[0]?.host
   const ports: string[] = places.flatMap(each => (each.host === host && each.port ? `${each.port}` : []))

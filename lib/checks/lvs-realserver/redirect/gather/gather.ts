@@ -2,9 +2,9 @@ import { isOfLoopback } from '../../../../core/address.ts'
 import { type Socket, servesAddress } from '../../../../parsers/host/socket.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { noteGap } from '../../../../probe/gaps.ts'
-import type { Outcome } from '../../../../probe/outcome.ts'
+import { type Outcome, valueIfOk } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import { explainUnread, isFullyRead } from '../../../packet-filter/facts.ts'
+import { explainUnread, isFullyRead, readingOf } from '../../../packet-filter/facts.ts'
 import { isArpQuiet } from '../../arp/exposure.ts'
 import {
   type LocalFacts,
@@ -35,9 +35,9 @@ export async function gatherRedirects(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Redirects> {
-  const sockets = open.ok ? open.value.sockets : undefined
+  const sockets = valueIfOk(open)?.sockets
   // Without the local routes, only the rules can show that a VIP is redirected.
-  const hasRules: boolean = host.firewall !== 'not asked' && host.firewall.ok
+  const hasRules: boolean = readingOf(host.firewall) !== undefined
   const absent = new Set(
     listVips(targets, host).flatMap(({ address, route, holdings }) =>
       (route === 'missing' || (route === 'unknown' && hasRules)) && holdings.length === 0 ? address : [],
@@ -103,12 +103,12 @@ async function followRules(
   host: HostFacts,
   probes: Probes,
 ): Promise<{ readonly target: Target; readonly redirect: Redirect | 'unclear' }[]> {
-  const { firewall } = host
-  if (firewall === 'not asked' || !firewall.ok) return []
+  const reading = readingOf(host.firewall)
+  if (reading === undefined) return []
   const { findRedirect } = await import('./follow.ts')
   return targets.flatMap(target => {
     const way = { isLocal: !lacksVip(target), hasPolicyRoute: routed.includes(target.vip ?? '') }
-    const redirect = findRedirect(target, way, firewall.value.ruleset, host, probes)
+    const redirect = findRedirect(target, way, reading.ruleset, host, probes)
     return redirect === undefined ? [] : { target, redirect }
   })
 }

@@ -1,10 +1,10 @@
 import { type Action, elsewhere, fix, look } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
+import { sum } from '../../../../core/metric.ts'
 import { type Phrase, say, thisHost } from '../../../../core/phrase.ts'
-import { quoteWord } from '../../../../core/shell-word.ts'
 import { clean, count, plural } from '../../../../core/text.ts'
 import { macsOf, mayHaveMoved } from '../../../../parsers/arp/round.ts'
-import { quietArp } from '../../../kernel/commands.ts'
+import { neighbourRemoval, quietArp } from '../../../kernel/commands.ts'
 import { setSysctls } from '../../../lasting.ts'
 import { checkRealServer, findByMac, showAdverts } from '../../actions.ts'
 import type { AskedVip } from '../../asked-vip.ts'
@@ -59,7 +59,7 @@ function judgeOwners(asked: AskedVip): Finding[] {
 }
 
 function explainSilence({ vip, place, names }: AskedVip): Finding {
-  const sent = vip.rounds?.reduce((sum, round) => sum + (round.sent ?? 0), 0) ?? 0
+  const sent = sum(vip.rounds ?? [], round => round.sent ?? 0)
   const text = `no host answers for ${names} on ${place.interface} after ${count(sent, 'request')}, expected one director`
   return report('vip-unanswered', text, {
     values: { interface: place.interface, requests: sent },
@@ -195,7 +195,7 @@ function judgeNeighbourEntry({ vip, place, owners, facts, names, vips }: AskedVi
   }
   if (oldEntry?.state.includes('PERMANENT')) {
     const text = say`${thisHost} has a permanent neighbour entry for ${names} with the MAC of ${former.shown}, but ${owner.shown} answers`
-    const removals = vips.map(address => `ip neigh del ${address} dev ${quoteWord(device)}`)
+    const removals = vips.map(address => neighbourRemoval(address, device))
     return reportStale('permanent', text, fix('Remove the entry', removals.join('; ')))
   }
   const flushes = vips.map(address => `ip neigh flush to ${address}`)

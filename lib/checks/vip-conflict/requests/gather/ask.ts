@@ -9,6 +9,7 @@ import { readInterfaces } from '../../../../probe/host/iproute.ts'
 import { readNeighbours } from '../../../../probe/host/neighbours.ts'
 import { type Outcome, success } from '../../../../probe/outcome.ts'
 import { pause } from '../../../../probe/pause.ts'
+import { singlePing } from '../../../single-ping.ts'
 import { instanceOf, type VipFacts, type VipPlace } from '../../facts.ts'
 import type { RequestContext } from '../../gather-context.ts'
 import { secondsOf, usualCount } from '../../plan.ts'
@@ -124,7 +125,7 @@ async function askKernel(
   device: string,
   { probes, deadline }: RequestContext,
 ): Promise<VipFacts['byKernel']> {
-  const reply = await probes.ping({ target, packets: 1, interval: 1, seconds: patience, size: 56 }, deadline)
+  const reply = await probes.ping(singlePing(target, patience), deadline)
   const table = await readNeighbours(probes, deadline)
   const entry = table.ok
     ? table.value.find(each => each.address === target && each.device === device)

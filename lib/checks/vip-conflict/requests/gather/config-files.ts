@@ -1,4 +1,5 @@
 import { fix } from '../../../../core/action.ts'
+import { addressesOf } from '../../../../core/address.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { quote } from '../../../../core/text.ts'
 import { defaultConfigs } from '../../../../parsers/host/keepalived-process.ts'
@@ -7,7 +8,7 @@ import type { Deadline } from '../../../../probe/deadline.ts'
 import { readModel } from '../../../../probe/host/config-model.ts'
 import { locateConfig } from '../../../../probe/host/keepalived-config.ts'
 import { isOutsideNamespace } from '../../../../probe/host/processes.ts'
-import { type Failure, failure, type Outcome, success } from '../../../../probe/outcome.ts'
+import { type Failure, failure, type Outcome, success, valueIfOk } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { ConflictFacts, InstanceFacts } from '../../facts.ts'
 import type { ConflictOptions } from '../../options.ts'
@@ -52,7 +53,7 @@ export async function readConfigFiles(
     isOwn: own?.value.isOwn === true,
     isOfTable: own?.value.isOfTable,
     namespace: own?.value.namespace,
-    peer: other?.ok ? other.value : undefined,
+    peer: valueIfOk(other),
     peerProblem: other?.ok === false ? other : undefined,
     instances: own === undefined ? [] : listInstances(own.value.model),
     otherClusters,
@@ -127,8 +128,8 @@ function listInstances({ instances, global }: Model): InstanceFacts[] {
       interval: each.advertInterval.value,
       unicast: each.unicastPeers.length > 0,
       group: each.multicastGroup ?? global.multicastGroups?.[first.family],
-      vips: vips.map(({ address }) => address),
-      excluded: excluded.map(({ address }) => address),
+      vips: addressesOf(vips),
+      excluded: addressesOf(excluded),
       ...(devices.length > 0 && { devices: Object.fromEntries(devices) }),
     }
   })

@@ -4,6 +4,7 @@ import { macsOf } from '../../../../parsers/arp/round.ts'
 import { remaining } from '../../../../probe/deadline.ts'
 import { readRoute } from '../../../../probe/host/iproute.ts'
 import { readNeighbours } from '../../../../probe/host/neighbours.ts'
+import { valueIfOk } from '../../../../probe/outcome.ts'
 import { instanceOf, type RoutedVip, type VipPlace } from '../../facts.ts'
 import type { RequestContext } from '../../gather-context.ts'
 import { mapSideBySide, planRound } from '../../plan.ts'
@@ -51,7 +52,7 @@ async function searchLink(
   const route = await readRoute(vip, probes, deadline)
   const place = choosePlace(vip, device, undefined, interfaces.value, route)
   if (!place.ok || !place.value.running) return routed
-  const gateway: string | undefined = route.ok ? route.value.gateway : undefined
+  const gateway: string | undefined = valueIfOk(route)?.gateway
   const [round, ofRouter = []] = await Promise.all([
     sendRequests(vip, place.value, context),
     gateway === undefined

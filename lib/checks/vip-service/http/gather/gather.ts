@@ -9,7 +9,7 @@ import type { Target } from '../../../../probe/net/target.ts'
 import { type Failure, overLimit } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { HttpAttempt, Redirect, Searched, ServiceFacts, SoughtPattern } from '../../facts.ts'
-import { type Ask, askService, mostAtOnce } from '../../gather.ts'
+import { type Ask, askService, mostAtOnce, notAsked } from '../../gather.ts'
 import { proxyVersionOf } from '../../options.ts'
 import { askTcp } from '../../tcp/gather.ts'
 import type { HttpGiven } from '../options.ts'
@@ -43,7 +43,7 @@ export async function gatherHttp(
   deadline: Deadline,
 ): Promise<ServiceFacts<HttpAttempt>> {
   const secrets = await readHttpSecrets(options, probes)
-  if (!secrets.ok) return { problem: secrets, vip: [], realServers: [] }
+  if (!secrets.ok) return notAsked(secrets)
   const vip = { host: addressOf(options), port: portOf(options) }
   const hideSecrets = await makeHider(options, secrets.value)
   const tls = buildHttpsRequest(options, virtualHostOf(options), secrets.value)

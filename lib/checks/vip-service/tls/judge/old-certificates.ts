@@ -1,4 +1,5 @@
 import { elsewhere, fix, look } from '../../../../core/action.ts'
+import { addressesOf } from '../../../../core/address.ts'
 import {
   type About,
   type Finding,
@@ -69,7 +70,7 @@ export function judgeCertificates(
     finding.rule === 'certificate-untrusted' || (tls !== undefined && endOf(tls).daysLeft < 0)
   const rejected = bad.filter(isRejected).length
   return reportCertificates(bad, text, {
-    about: { ...about, realServers: [...new Set(bad.map(({ address }) => address))] },
+    about: { ...about, realServers: [...new Set(addressesOf(bad))] },
     clients: rejected === 0 ? 'nothing yet' : rejected === realServers.length ? 'all fail' : 'some fail',
     values: vip.length > 1 ? { connections: vip.length, failed: vip.filter(hasBadCertificate).length } : {},
     actions: [elsewhere(fix(hint))],

@@ -8,7 +8,7 @@ import {
   withoutMetrics,
   worstFirst,
 } from '../../../../core/finding.ts'
-import type { Metric } from '../../../../core/metric.ts'
+import { countMetric, type Metric } from '../../../../core/metric.ts'
 import type { Impact } from '../../../../core/rule.ts'
 import { severity, worst } from '../../../../core/state.ts'
 import { count, shorten } from '../../../../core/text.ts'
@@ -140,7 +140,7 @@ export function judgeShare(
       share,
       measureTime(options, median),
       measureTime(options, listTimes(tried).at(-1), 'time_max'),
-      { label: 'connections', value: tried.length, unit: '', min: 0 },
+      countMetric('connections', tried.length),
       ...(typical?.metrics ?? []).filter(({ label }) => label.startsWith('time_')),
     ],
     children: failed.length === 0 && typical?.kind === 'statement' ? typical.children : showExamples(failed),

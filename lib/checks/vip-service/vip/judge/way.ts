@@ -71,10 +71,14 @@ export function adviseNext(
   return [look(`${add} ${question}`)]
 }
 
+function runOnDirector(command: string): Action {
+  return elsewhere(look('Run on the active director', command))
+}
+
 function adviseOnDirector(vip: string, { firstHop, isUdp }: WayToVip): Action[] {
   if (isUnclaimed(firstHop)) return [checkBothDirectors]
   const command = `check_lvs_realserver --local-service ${quoteWord(isUdp ? `${vip}/udp` : vip)} --firewall`
-  return [suspectOwnHost(firstHop) ?? [], elsewhere(look('Run on the active director', command))].flat()
+  return [suspectOwnHost(firstHop) ?? [], runOnDirector(command)].flat()
 }
 
 /** The service accepts connections, but its answer does not arrive. */
@@ -85,11 +89,11 @@ export function adviseWalk(vip: string, { firstHop, isRefused }: WayToVip): Acti
   if (isUnclaimed(firstHop)) return [checkBothDirectors]
   if (isRefused)
     return [
-      elsewhere(look('Run on the active director', 'check_ipvs_drift')),
+      runOnDirector('check_ipvs_drift'),
       elsewhere(look('If it finds nothing, run there', 'check_lvs_director --firewall')),
     ]
   const suspicion = suspectOwnHost(firstHop)
-  const walk = elsewhere(look('Run on the active director', 'check_lvs_director --firewall'))
+  const walk = runOnDirector('check_lvs_director --firewall')
   if (suspicion !== undefined) return [suspicion, walk]
   // Another host in the network of the VIP may answer for it.
   const isNear = firstHop?.route !== undefined && firstHop.route.gateway === undefined
