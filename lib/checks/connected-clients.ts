@@ -1,7 +1,7 @@
 /** A setting only implies that clients fail. Clients that have connected during the check outrank it. */
 
 import type { Finding } from '../core/finding.ts'
-import { sum } from '../core/metric.ts'
+import { sumOf } from '../core/lists.ts'
 import type { Impact, Rules } from '../core/rule.ts'
 import { count, joinWords } from '../core/text.ts'
 
@@ -52,7 +52,7 @@ export function believeClients(
     const contradiction =
       level === undefined || finding.state === 'OK' ? undefined : findContradiction(finding)
     const witnesses: Connected[] = contradiction ? selectWitnesses(finding, contradiction, connected) : []
-    const total: number = sum(witnesses, each => each.connections)
+    const total: number = sumOf(witnesses, each => each.connections)
     if (level === undefined || total < enough) return finding
     const endpoints: string = joinWords([...new Set(witnesses.map(({ endpoint }) => endpoint))], 2)
     const clients: Impact = level === 'advice' ? 'nothing yet' : 'unknown'

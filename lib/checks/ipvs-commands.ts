@@ -2,7 +2,7 @@
 
 import { type CuttingStep, cutting } from '../core/action.ts'
 import { formatEndpoint } from '../core/endpoint.ts'
-import { sum } from '../core/metric.ts'
+import { sumOf } from '../core/lists.ts'
 import { formatService, type Service } from '../core/service.ts'
 import { quoteWord } from '../core/shell-word.ts'
 import { count } from '../core/text.ts'
@@ -43,7 +43,7 @@ export function removeService({ service, servers }: TableService): CuttingStep {
 
 /** A count of 0 does not show that nobody needs it: a standby has no connections, and IPVS counts UDP as inactive. */
 function addConnections(name: string, servers: readonly TableServer[]): string {
-  const open: number = sum(servers, each => each.active ?? 0)
+  const open: number = sumOf(servers, each => each.active ?? 0)
   return open === 0 ? name : `${name} with ${count(open, 'connection')}`
 }
 

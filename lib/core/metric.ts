@@ -15,11 +15,6 @@ export interface Metric {
   readonly max?: number
 }
 
-/** Adds up one number of each item. */
-export function sum<T>(items: readonly T[], read: (item: T) => number): number {
-  return items.reduce((total, item) => total + read(item), 0)
-}
-
 /** A number of things, without thresholds. */
 export function countMetric(label: string, value: number | undefined): Metric {
   return { label, value, unit: '', min: 0 }

@@ -1,4 +1,5 @@
-import { countMetric, type Metric, sum } from '../../core/metric.ts'
+import { sumOf } from '../../core/lists.ts'
+import { countMetric, type Metric } from '../../core/metric.ts'
 import { countPairs, countUp, type Drift, isHealthy, type ServiceDrift } from './compare/compare.ts'
 import type { TableFacts } from './facts.ts'
 import { nameService } from './names.ts'
@@ -14,12 +15,12 @@ export function metricsOf(
   globals: number,
   options: DriftOptions,
 ): Metric[] {
-  const servers = sum(services, countServers)
+  const servers = sumOf(services, countServers)
   const connectionsOf = (drifts: readonly ServiceDrift[], prefix = '') => {
     // ipvsadm -Sn shows no connections.
     if (table.source === 'save') return []
     const found = drifts.flatMap(drift => drift.found?.servers ?? [])
-    const total = (kind: 'active' | 'inactive') => sum(found, server => server[kind] ?? 0)
+    const total = (kind: 'active' | 'inactive') => sumOf(found, server => server[kind] ?? 0)
     return (['active', 'inactive'] as const).map(kind =>
       countMetric(`${prefix}${kind}_connections`, total(kind)),
     )
@@ -27,8 +28,8 @@ export function metricsOf(
   return [
     countMetric('virtual_servers', services.length),
     countMetric('real_servers', servers),
-    { ...countMetric('real_servers_up', sum(services, countUp)), max: servers },
-    countMetric('differences', sum(services, countDifferences) + strays.length + globals),
+    { ...countMetric('real_servers_up', sumOf(services, countUp)), max: servers },
+    countMetric('differences', sumOf(services, countDifferences) + strays.length + globals),
     ...connectionsOf(services),
     ...(options['per-service'] ? services : []).flatMap(drift => {
       const name = nameService(drift.expected.service)
@@ -62,5 +63,5 @@ function countDifferences(drift: ServiceDrift): number {
   if (found === undefined) return 1
   const isSorry = sorry !== undefined && sorry.weight > 0
   const ofSorry = sorryDifferences.length + (isSorry ? 1 : 0)
-  return sum(pairs, pair => pair.differences.length) + strays.length + differences.length + ofSorry
+  return sumOf(pairs, pair => pair.differences.length) + strays.length + differences.length + ofSorry
 }

@@ -1,5 +1,5 @@
 import { type Finding, group, state } from '../../core/finding.ts'
-import { sum } from '../../core/metric.ts'
+import { sumOf } from '../../core/lists.ts'
 import { count } from '../../core/text.ts'
 import { countUp, isAsConfigured, type ServerPair, type ServiceDrift } from './compare/compare.ts'
 import type { TableFacts } from './facts.ts'
@@ -17,7 +17,7 @@ export function summarize(
   table: TableFacts,
 ): Finding {
   const source = describeSource(table)
-  const servers = sum(services, countServers)
+  const servers = sumOf(services, countServers)
   const all = `${count(services.length, 'virtual server')} with ${count(servers, 'real server')}`
   const overview = services.flatMap(describeService)
   const details = [source, ...overview]
@@ -32,7 +32,8 @@ export function summarize(
   const rest = state('OK', `${same} ${config === undefined ? 'without a problem' : 'as configured'}`, {
     details: overview,
   })
-  const up: string = servers === 0 ? '' : `, ${sum(services, countUp)} of ${count(servers, 'real server')} up`
+  const up: string =
+    servers === 0 ? '' : `, ${sumOf(services, countUp)} of ${count(servers, 'real server')} up`
   const text = `${count(services.length, 'virtual server')} in ${config ?? 'the IPVS table'}${up}`
   return group(text, services.length === 0 ? findings : [...findings, rest], { details: [source] })
 }

@@ -1,5 +1,6 @@
 import { type Finding, group, levelOf, state } from '../../core/finding.ts'
-import { countMetric, type Metric, sum } from '../../core/metric.ts'
+import { sumOf } from '../../core/lists.ts'
+import { countMetric, type Metric } from '../../core/metric.ts'
 import type { Level } from '../../core/state.ts'
 import { count } from '../../core/text.ts'
 import { describeUnmatched } from '../../runtime/cli/idle.ts'
@@ -56,7 +57,7 @@ function metricsOf(reading: ConfigReading, findings: readonly Finding[]): Metric
   // One finding stands for all omitted remarks of a rule.
   const countOf = (expected: Level) =>
     findings.filter(each => levelOf(each) === expected).length +
-    sum(Object.entries(reading.omitted), ([rule, number]) =>
+    sumOf(Object.entries(reading.omitted), ([rule, number]) =>
       stateOf(rule as ConfigRuleId) === expected ? number - 1 : 0,
     )
   const { files, lines, instances, virtualServers, realServers } = reading

@@ -1,5 +1,5 @@
 import { formatEndpoint } from '../../../core/endpoint.ts'
-import { sum } from '../../../core/metric.ts'
+import { sumOf } from '../../../core/lists.ts'
 import { formatService, type Service } from '../../../core/service.ts'
 import type { TableServer, TableService } from '../../../parsers/ipvs/table.ts'
 import type { DriftFacts, HealthFact, TableFacts } from '../facts.ts'
@@ -123,7 +123,7 @@ function isUp({ status }: ServerPair): boolean {
 }
 
 export function totalWeight({ pairs }: ServiceDrift): number {
-  return sum(pairs, pair => pair.found?.weight ?? 0)
+  return sumOf(pairs, pair => pair.found?.weight ?? 0)
 }
 
 /** Only below this does keepalived regard a quorum as lost. */

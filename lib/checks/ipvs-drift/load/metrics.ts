@@ -1,4 +1,5 @@
-import { countMetric, type Metric, sum } from '../../../core/metric.ts'
+import { sumOf } from '../../../core/lists.ts'
+import { countMetric, type Metric } from '../../../core/metric.ts'
 import { formatService } from '../../../core/service.ts'
 import type { Forwarded } from '../../../parsers/ipvs/statistics.ts'
 import { nameOf, type ServiceDrift } from '../compare/compare.ts'
@@ -43,7 +44,7 @@ export function measureLoad(
     }),
   )
   return [
-    ...listCounters('', key => total?.[key] ?? (counters && sum(counters, ({ traffic }) => traffic[key]))),
+    ...listCounters('', key => total?.[key] ?? (counters && sumOf(counters, ({ traffic }) => traffic[key]))),
     ...readings.map(({ metric }) => metric),
     ...ofServices,
     ...ofServers,

@@ -1,4 +1,5 @@
-import { countMetric, type Metric, sum } from '../../../core/metric.ts'
+import { sumOf } from '../../../core/lists.ts'
+import { countMetric, type Metric } from '../../../core/metric.ts'
 import { formatService, type Service } from '../../../core/service.ts'
 import type { TableServer } from '../../../parsers/ipvs/table.ts'
 import { countUp, nameOf, type ServiceDrift } from '../compare/compare.ts'
@@ -87,5 +88,5 @@ export function listReadings(
 /** IPVS counts each UDP flow as inactive. With TCP, the inactive connections are not open. */
 function countConnections(service: Service, servers: readonly TableServer[]): number {
   const kind = service.kind === 'address' && service.protocol === 'UDP' ? 'inactive' : 'active'
-  return sum(servers, server => server[kind] ?? 0)
+  return sumOf(servers, server => server[kind] ?? 0)
 }

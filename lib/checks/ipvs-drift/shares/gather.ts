@@ -1,5 +1,5 @@
 import { formatEndpoint } from '../../../core/endpoint.ts'
-import { sum } from '../../../core/metric.ts'
+import { sumOf } from '../../../core/lists.ts'
 import { formatService } from '../../../core/service.ts'
 import { networkOf } from '../../../core/subnet.ts'
 import { type Connection, formatPlace, selectNew } from '../../../parsers/ipvs/connections.ts'
@@ -97,7 +97,7 @@ function isUnchanged(skew: Skew, later: ServiceDrift | undefined): boolean {
   const now = later && findSkew(later)
   const describe = ({ cause, idle }: Skew) => [cause, ...idle.map(({ expected }) => expected.name)].join()
   if (now === undefined || describe(now) !== describe(skew)) return false
-  return sum(now.idle, countConnections) <= sum(skew.idle, countConnections)
+  return sumOf(now.idle, countConnections) <= sumOf(skew.idle, countConnections)
 }
 
 function countFresh(skew: Skew, fresh: readonly Connection[]): ShareFact {

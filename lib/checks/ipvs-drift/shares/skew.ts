@@ -1,4 +1,4 @@
-import { sum } from '../../../core/metric.ts'
+import { sumOf } from '../../../core/lists.ts'
 import { findLowerThreshold } from '../../../parsers/ipvs/limits.ts'
 import type { TableServer } from '../../../parsers/ipvs/table.ts'
 import type { ServerPair, ServiceDrift } from '../compare/compare.ts'
@@ -27,7 +27,7 @@ const sharing = ['rr', 'wrr', 'lc', 'wlc']
 export function findSkew(drift: ServiceDrift): Skew | undefined {
   if (!sharing.includes(drift.found?.scheduler ?? '')) return undefined
   const used = drift.pairs.filter((pair): pair is UsedServer => pair.status === 'up')
-  const total = sum(used, countConnections)
+  const total = sumOf(used, countConnections)
   const busy = used.find(each => countConnections(each) >= nearlyAll * total)
   if (total < leastConnections || used.length < 2 || busy === undefined) return undefined
   const idle = used.filter(each => each !== busy)
@@ -51,7 +51,7 @@ function findCause(
     return isWide ? 'persistence_granularity' : undefined
   }
   const weightOf = (each: UsedServer) => (scheduler.startsWith('w') ? each.found.weight : 1)
-  if (weightOf(busy) >= 9 * sum(idle, weightOf)) {
+  if (weightOf(busy) >= 9 * sumOf(idle, weightOf)) {
     // Another rule reports a weight that differs, and a health check may change it.
     const isConfigured = [busy, ...idle].every(each => each.found.weight === each.expected.real.weight)
     return isConfigured ? 'weight' : undefined

@@ -1,6 +1,6 @@
 import { look } from '../../../core/action.ts'
 import { familyOf } from '../../../core/address.ts'
-import { sum } from '../../../core/metric.ts'
+import { sumOf } from '../../../core/lists.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { formats } from '../../../parsers/host/formats.ts'
 import { findSyncDaemons, type SyncRole } from '../../../parsers/host/sync-sockets.ts'
@@ -41,7 +41,7 @@ export async function gatherTable(
     from: path,
     noModule: false,
     services: services.length,
-    destinations: sum(services, each => each.servers.length),
+    destinations: sumOf(services, each => each.servers.length),
     traffic: await readStatistics(pid, probes),
   })
   return { ipvs, table: table.value.table }

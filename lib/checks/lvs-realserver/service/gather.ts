@@ -1,7 +1,7 @@
 import { isOfLoopback } from '../../../core/address.ts'
 import { formatEndpoint } from '../../../core/endpoint.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
-import { sum } from '../../../core/metric.ts'
+import { sumOf } from '../../../core/lists.ts'
 import { type Socket, servesAddress } from '../../../parsers/host/socket.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { noteGap } from '../../../probe/gaps.ts'
@@ -102,7 +102,7 @@ function placeOf(socket: Socket): string {
 /** Processes that share a port have a queue each. */
 function mergeSockets(sockets: readonly Socket[]): readonly Socket[] {
   return groupAlike(sockets, placeOf).map(same => {
-    const waiting = sum(same, each => each.waiting ?? 0)
+    const waiting = sumOf(same, each => each.waiting ?? 0)
     const widest = same.find(({ ipv6Only }) => ipv6Only === false) ?? same[0]
     return withQueue(widest, waiting)
   })

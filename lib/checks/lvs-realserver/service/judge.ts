@@ -2,7 +2,7 @@ import { fix, look } from '../../../core/action.ts'
 import { familyOf } from '../../../core/address.ts'
 import { type Finding, joinAlike } from '../../../core/finding.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
-import { sum } from '../../../core/metric.ts'
+import { sumOf } from '../../../core/lists.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
 import type { RuleId } from '../../../core/rule.ts'
 import { count, joinWords, plural } from '../../../core/text.ts'
@@ -82,7 +82,7 @@ export function judgeQueues(
 ): Finding[] {
   const full = facts.sockets.filter(each => each.waiting !== undefined && !isOnlyForChecks(each, targets))
   if (full.length === 0) return []
-  const number = sum(full, each => each.waiting ?? 0)
+  const number = sumOf(full, each => each.waiting ?? 0)
   const waiting = `${count(number, 'connection')} ${plural(number, 'has', 'have')} been waiting`
   const dropped = rises.ListenOverflows ?? 0
   // When the queue is full, the kernel ignores new connections.

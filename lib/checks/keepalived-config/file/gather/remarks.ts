@@ -1,7 +1,7 @@
 import { fix } from '../../../../core/action.ts'
 import { addPlace } from '../../../../core/fold.ts'
+import { sumOf } from '../../../../core/lists.ts'
 import { blameLookalike } from '../../../../core/lookalike.ts'
-import { sum } from '../../../../core/metric.ts'
 import { spell } from '../../../../core/phrase.ts'
 import { severity } from '../../../../core/state.ts'
 import { count } from '../../../../core/text.ts'
@@ -36,7 +36,7 @@ export function toReading(
     lines: parsed.lines,
     instances: model.instances.length,
     virtualServers: model.virtualServers.length,
-    realServers: sum(model.virtualServers, each => each.realServers.length),
+    realServers: sumOf(model.virtualServers, each => each.realServers.length),
     ...toRemarks([...diagnostics, ...more], [{ files, read }]),
   }
 }

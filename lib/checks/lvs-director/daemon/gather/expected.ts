@@ -1,4 +1,4 @@
-import { sum } from '../../../../core/metric.ts'
+import { sumOf } from '../../../../core/lists.ts'
 import { formatService } from '../../../../core/service.ts'
 import { defaultConfigs } from '../../../../parsers/host/keepalived-process.ts'
 import type { Model, SyncGroup, VirtualServer, VrrpInstance } from '../../../../parsers/keepalived/model.ts'
@@ -132,7 +132,7 @@ function listLingering(block: VirtualServer) {
 }
 
 function countNat(servers: readonly VirtualServer[], family: 4 | 6): number {
-  return sum(servers, ({ targets, realServers }) => {
+  return sumOf(servers, ({ targets, realServers }) => {
     if (!targets.some(target => target.family === family)) return 0
     return realServers.filter(real => real.method === 'NAT' && real.family === family).length
   })

@@ -1,7 +1,8 @@
 import { daemon, fix, look } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
 import { type Finding, joinAbout, joinAlike, type ProblemFacts, state } from '../../../../core/finding.ts'
-import { judgeMetric, type Metric, sum } from '../../../../core/metric.ts'
+import { sumOf } from '../../../../core/lists.ts'
+import { judgeMetric, type Metric } from '../../../../core/metric.ts'
 import { say, spell } from '../../../../core/phrase.ts'
 import { worst } from '../../../../core/state.ts'
 import { count } from '../../../../core/text.ts'
@@ -101,7 +102,7 @@ const listErrors = ({ troubles }: LogFacts) => troubles.filter(({ state }) => st
 /** The number of errors. Its thresholds decide whether they matter; each trouble has its own state. */
 export function errorsMetric({ log, options }: DirectorView): Metric[] {
   if (log === undefined) return []
-  const value = sum(listErrors(log), each => each.count)
+  const value = sumOf(listErrors(log), each => each.count)
   return [{ label: 'log_errors', value, unit: '', ...limitsOf('errors', options), min: 0 }]
 }
 

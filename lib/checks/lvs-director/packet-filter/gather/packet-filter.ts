@@ -1,7 +1,7 @@
 import { addressesOf, vipsOf } from '../../../../core/address.ts'
 import { formatEndpoint } from '../../../../core/endpoint.ts'
 import { formatCount, limits } from '../../../../core/limits.ts'
-import { sum } from '../../../../core/metric.ts'
+import { sumOf } from '../../../../core/lists.ts'
 import { listSources, type Ruleset } from '../../../../parsers/firewall/ruleset.ts'
 import { makeRouter } from '../../../../parsers/host/route-table.ts'
 import { formatPlace } from '../../../../parsers/ipvs/connections.ts'
@@ -97,7 +97,7 @@ export async function selectPacketFilter(
     ...listCopies(syncDaemon),
   ]
   // So few rules are smaller than the services in the facts, and faster to follow than to select.
-  const isSmall = sum(ruleset, chain => chain.rules.length) < 2 * services.length
+  const isSmall = sumOf(ruleset, chain => chain.rules.length) < 2 * services.length
   const reading = await (isSmall ? addDoubt : trimPacketFilter)(read.value, journeys, probes)
   return { ...facts, marks, firewall: success(reading) }
 }

@@ -1,7 +1,7 @@
 import { look } from '../../../../core/action.ts'
 import { addressesOf, familyOf } from '../../../../core/address.ts'
 import { groupAlike } from '../../../../core/group-alike.ts'
-import { sum } from '../../../../core/metric.ts'
+import { sumOf } from '../../../../core/lists.ts'
 import { joinWords } from '../../../../core/text.ts'
 import { parseRouteGet } from '../../../../parsers/host/route.ts'
 import { makeRouter, type RouteEntry } from '../../../../parsers/host/route-table.ts'
@@ -84,7 +84,7 @@ function mayIdleOnesHide(
 }
 
 function countWaiting(answers: readonly VirtualAnswers[]): number {
-  return sum(answers, ({ servers }) => sum(servers, each => each.unanswered + each.pending))
+  return sumOf(answers, ({ servers }) => sumOf(servers, each => each.unanswered + each.pending))
 }
 
 /** Connections wait, but none of their clients had an answer before. That is a scan, or a service that has never worked. */
@@ -150,8 +150,8 @@ function isUndecided(answers: readonly VirtualAnswers[]): boolean {
   const all = answers.flatMap(({ virtual, servers }) => servers.map(server => ({ virtual, ...server })))
   const groups = [...groupAlike(all, ({ virtual }) => virtual), ...groupAlike(all, ({ address }) => address)]
   return groups.some(group => {
-    const unanswered = sum(group, each => each.unanswered)
-    const pending = sum(group, each => each.pending)
+    const unanswered = sumOf(group, each => each.unanswered)
+    const pending = sumOf(group, each => each.pending)
     return unanswered < enoughWitnessed && pending + unanswered >= enoughWitnessed
   })
 }

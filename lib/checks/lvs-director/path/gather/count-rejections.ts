@@ -1,4 +1,4 @@
-import { sum } from '../../../../core/metric.ts'
+import { sumOf } from '../../../../core/lists.ts'
 import type { Bottleneck, Rejections } from '../facts.ts'
 
 /** The counters of the kernel at one moment. */
@@ -41,8 +41,8 @@ export function countRejections(bottleneck: Bottleneck, readings: readonly Readi
   return {
     ...bottleneck,
     seconds: Math.round(end / 1000),
-    errors: sum(early, step => step.errors),
-    rejected: sum(early, step => step.rejected),
-    passed: sum(steps, step => step.passed),
+    errors: sumOf(early, step => step.errors),
+    rejected: sumOf(early, step => step.rejected),
+    passed: sumOf(steps, step => step.passed),
   }
 }

@@ -3,7 +3,7 @@ import { addressesOf } from '../../../../core/address.ts'
 import { parseEndpoint } from '../../../../core/endpoint.ts'
 import { type About, type Finding, joinAbout } from '../../../../core/finding.ts'
 import { groupAlike } from '../../../../core/group-alike.ts'
-import { sum } from '../../../../core/metric.ts'
+import { sumOf } from '../../../../core/lists.ts'
 import { hostAt, say, thisDirector, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { count, joinWords } from '../../../../core/text.ts'
@@ -50,7 +50,7 @@ function findSilentServers(answers: readonly VirtualAnswers[]): Connections[] {
     virtual.servers.flatMap(server => (server.unanswered > 0 ? [{ virtual, server }] : [])),
   )
   return groupAlike(lost, ({ server }) => server.address)
-    .filter(own => sum(own, ({ server }) => server.witnessed) >= enoughWitnessed || own.some(isOdd))
+    .filter(own => sumOf(own, ({ server }) => server.witnessed) >= enoughWitnessed || own.some(isOdd))
     .flat()
 }
 
@@ -65,8 +65,8 @@ const chance = 1e-6
  */
 function isOdd({ server: own, virtual: { servers } }: Connections): boolean {
   const others = servers.filter(each => each !== own)
-  const answered = sum(others, each => each.answeredClients)
-  const lost = sum(others, each => each.lostClients)
+  const answered = sumOf(others, each => each.answeredClients)
+  const lost = sumOf(others, each => each.lostClients)
   if (own.clients < fewest || answered < fewest) return false
   return ((lost + 1) / (answered + lost + 1)) ** own.clients < chance
 }
@@ -76,7 +76,7 @@ function isSilent(answers: VirtualAnswers): boolean {
   const { servers, isOneWay } = answers
   return (
     (hasStopped(answers) || isOneWay === true || areClientsRetrying(answers) || areClientsProven(answers)) &&
-    sum(servers, each => each.unanswered) >= enough &&
+    sumOf(servers, each => each.unanswered) >= enough &&
     servers.every(each => each.unanswered + each.pending > 0)
   )
 }
@@ -129,7 +129,7 @@ function reportServers(lost: readonly Connections[]): Finding | undefined {
   if (realServers.length === 0) return undefined
   const busiest = lost.toSorted((one, other) => other.server.unanswered - one.server.unanswered)
   const names = joinWords([...new Set(busiest.map(({ virtual }) => virtual.virtual))], 2)
-  const number = sum(lost, ({ server }) => server.unanswered)
+  const number = sumOf(lost, ({ server }) => server.unanswered)
   const virtuals = lost.map(({ virtual }) => virtual)
   const isTunnel = virtuals.every(({ method }) => method === 'TUN')
   const text = say`clients of ${names} get no answer${isTunnel ? ' through the tunnel' : ''} from ${nameRealServers(realServers)}, but other real servers answer (${count(number, 'connection')})`
@@ -163,7 +163,7 @@ function nameVirtuals(silent: readonly VirtualAnswers[]): string {
 }
 
 function countUnanswered(silent: readonly VirtualAnswers[]): number {
-  return sum(silent, ({ servers }) => sum(servers, each => each.unanswered))
+  return sumOf(silent, ({ servers }) => sumOf(servers, each => each.unanswered))
 }
 
 function describeSilence(silent: readonly VirtualAnswers[]): string {

@@ -2,7 +2,7 @@ import { elsewhere, look, runCommand } from '../../../../core/action.ts'
 import { addressesOf, familyOf } from '../../../../core/address.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { groupAlike } from '../../../../core/group-alike.ts'
-import { sum } from '../../../../core/metric.ts'
+import { sumOf } from '../../../../core/lists.ts'
 import { say, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { networkOf } from '../../../../core/subnet.ts'
@@ -32,8 +32,8 @@ function judgeLosses(view: DirectorView): Finding | undefined {
   const asked = [...new Map(sorted.map(each => [each.address, each])).values()]
   const lossy = asked.filter(({ sent, received }) => received < sent)
   if (lossy.length === 0) return undefined
-  const lost = sum(lossy, each => each.sent - each.received)
-  const sent = sum(lossy, each => each.sent)
+  const lost = sumOf(lossy, each => each.sent - each.received)
+  const sent = sumOf(lossy, each => each.sent)
   const realServers = listAffected(lossy, asked)
   const subject =
     realServers === undefined

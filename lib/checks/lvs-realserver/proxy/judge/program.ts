@@ -4,7 +4,7 @@ import { listServing, type Server } from '../../../../balancers/tree.ts'
 import { type Action, elsewhere, fix, look, orElse } from '../../../../core/action.ts'
 import type { About, Finding } from '../../../../core/finding.ts'
 import { formatCount } from '../../../../core/limits.ts'
-import { sum } from '../../../../core/metric.ts'
+import { sumOf } from '../../../../core/lists.ts'
 import { say, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { count, joinWords, plural, withVerb } from '../../../../core/text.ts'
@@ -58,7 +58,7 @@ function judgeLimits({ name, pools, full = [] }: ProgramFacts, held: ReadonlySet
     const { name: pool, services, queued } = own
     const serving: Server[] = listServing(own)
     if (!queued || serving.length === 0) return []
-    const limit: number = sum(serving, each => each.limit ?? 0)
+    const limit: number = sumOf(serving, each => each.limit ?? 0)
     const reason: string = `${withVerb(listNames(serving), 'has', 'have', 3)} reached the limit of ${count(limit, 'connection')} (maxconn)`
     const text = say`${count(queued, 'request')} ${plural(queued, 'waits', 'wait')} in the queue of ${name} on ${thisHost}: ${reason}`
     const actions = [elsewhere(look(`Find out why the back ends of ${pool} are slow`)), raiseMaxconn]

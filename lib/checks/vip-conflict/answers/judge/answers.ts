@@ -1,6 +1,6 @@
 import { type Action, elsewhere, fix, look } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
-import { sum } from '../../../../core/metric.ts'
+import { sumOf } from '../../../../core/lists.ts'
 import { type Phrase, say, thisHost } from '../../../../core/phrase.ts'
 import { clean, count, plural } from '../../../../core/text.ts'
 import { macsOf, mayHaveMoved } from '../../../../parsers/arp/round.ts'
@@ -59,7 +59,7 @@ function judgeOwners(asked: AskedVip): Finding[] {
 }
 
 function explainSilence({ vip, place, names }: AskedVip): Finding {
-  const sent = sum(vip.rounds ?? [], round => round.sent ?? 0)
+  const sent = sumOf(vip.rounds ?? [], round => round.sent ?? 0)
   const text = `no host answers for ${names} on ${place.interface} after ${count(sent, 'request')}, expected one director`
   return report('vip-unanswered', text, {
     values: { interface: place.interface, requests: sent },
