@@ -125,10 +125,15 @@ export function elsewhere(action: Action): Action {
   return { ...action, isElsewhere: true }
 }
 
+const rollOutOrder = 'reload the active director, then start the standby'
+
+/** Precedes the advice to load an edited file, because the check does not know what else the edit has changed. */
+export const splitWarning: string = `If an edit touches VIPs, VRID, version, advert_int, authentication or peers, both directors become MASTER between their reloads: stop keepalived on the standby, ${rollOutOrder}.`
+
 /** Follows each fix that changes a value on which the directors must agree, such as auth_pass. */
 export const rollOut: Action = {
   kind: 'fix',
-  text: 'The directors must agree on this, or both become MASTER. Stop keepalived on the standby, change both files, reload the active director, then start the standby',
+  text: `The directors must agree on this, or both become MASTER. Stop keepalived on the standby, change both files, ${rollOutOrder}`,
   isElsewhere: true,
   isRollout: true,
 }

@@ -42,6 +42,13 @@ const sharedSteps: ReadonlyMap<string, Step> = new Map([
     },
   ],
   [
+    'load-change',
+    {
+      run: 'systemctl reload keepalived',
+      text: `Do this on each director whose file has changed since keepalived loaded it. This cuts off the clients of anything that the change removes. If the change touches the VRID, version, advert_int, authentication, VIPs or peers, do not reload one director after the other, or both become MASTER. Change both files. Then ${rollOutOrder}`,
+    },
+  ],
+  [
     'reload-or-roll-out',
     {
       run: 'systemctl reload keepalived',

@@ -43,10 +43,12 @@ function serverCount(example: string): Kind<Range> {
   const isNumber = (text: string): boolean => parseDecimal(text) !== undefined
   return {
     ...range('', example),
-    expected: `a lower limit (${example}) or a pair of limits (2:10)`,
+    expected: 'a lower limit or a pair of limits',
     parse: text => (isNumber(text) ? undefined : parseRange(text)),
     advise: text =>
-      isNumber(text) ? `use ${text}: for at least ${text}, or 0:${text} for at most ${text}` : undefined,
+      isNumber(text)
+        ? `use '${text}:' for at least ${text}, or '0:${text}' for at most ${text}`
+        : `such as '${example}' or '2:10'`,
   }
 }
 
@@ -57,7 +59,7 @@ function serverCount(example: string): Kind<Range> {
 function serverShare(example: string): Kind<Range> {
   return {
     ...percentRange(example),
-    expected: `a lower limit in percent (${example})`,
+    expected: 'a lower limit in percent',
     parse: text => {
       const share: Range | undefined = parseRange(text)
       if (share === undefined || alerts(share, 0.1)) return share
@@ -65,7 +67,7 @@ function serverShare(example: string): Kind<Range> {
     },
     advise: text => {
       const [, limit] = /^(?:[0~]:)?([\d.]+)%?$/.exec(text) ?? []
-      return limit && `use ${limit}: for at least ${limit} % of the real servers`
+      return limit ? `use '${limit}:' for at least ${limit} % of the real servers` : `such as '${example}'`
     },
   }
 }

@@ -7,6 +7,7 @@ import {
   listCutOff,
   runAfter,
   type Steps,
+  splitWarning,
 } from '../../core/action.ts'
 import type { Finding } from '../../core/finding.ts'
 import { formatService } from '../../core/service.ts'
@@ -63,6 +64,14 @@ export const reloadIfChanged: Action = adviseReload([])
 export function adviseReload(commands: Steps, lead = 'If keepalived.conf has changed,'): Action {
   const cutsOff: string[] = listCutOff(commands.filter(each => each !== daemon.restart))
   return runAfter(lead, { ...daemon.reload, cutsOff })
+}
+
+/** For a whole virtual server. The edit that has added or removed it has often done the same with its VIP. */
+export function adviseReloadOrUndo(commands: Steps): Hint {
+  return [
+    adviseReload(commands, `${splitWarning} Otherwise, if keepalived.conf has changed,`),
+    undo(commands),
+  ]
 }
 
 /** A reload does not undo what somebody did with ipvsadm. */

@@ -71,9 +71,12 @@ function listNotes({ options, expected, facts }: DirectorView): string[] {
   const unmeasured = (['conntrack-warning', 'conntrack-critical'] as const).filter(
     name => options[name] && facts.settings.conntrackCount === undefined,
   )
+  // Only the log shows each reload. A container that copies the file at its start needs no log.
+  const lacksReloads = options['loaded-within'] !== undefined && options['no-log'] && !facts.manager?.isCopied
   return [
     ...describeUnmatched('leader-script', unknown, 'tracked script'),
     ...unmeasured.map(name => `--${name} can never trigger: the check sees no connection tracking table`),
+    ...(lacksReloads ? ['--loaded-within has no effect with --no-log'] : []),
   ]
 }
 

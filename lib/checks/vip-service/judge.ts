@@ -71,7 +71,7 @@ export function judgeDnsService(facts: DnsFacts, options: DnsGiven): Finding {
   const text = isWell
     ? say`over UDP and TCP, ${second.text}`
     : `${formatEndpoint(vip.host, vip.port)} over UDP and TCP`
-  return group(text, [first, mentionTcp(second)])
+  return { ...group(text, [first, mentionTcp(second)]), notes: first.notes }
 }
 
 function mentionTcp(finding: Finding): Finding {
@@ -128,7 +128,17 @@ function judgeService<Attempt extends Conversation, Options extends ServiceOptio
     realServers.length === 0
       ? finding
       : judgeRealServers({ ...vip, finding, verdicts: asked, ...way }, direct, options, skipped?.length)
-  return { ...whole, observed: { requests: [observeRequest(override(finding, states), asked, direct)] } }
+  const isAskedTwice: boolean = direct.some(
+    ({ name, address }) => about.vips?.includes(address) && parseEndpoint(name)?.port === service.port,
+  )
+  const notes = isAskedTwice
+    ? [`the real server ${endpoint} is the VIP itself: the check has only asked the VIP twice`]
+    : undefined
+  return {
+    ...whole,
+    notes,
+    observed: { requests: [observeRequest(override(finding, states), asked, direct)] },
+  }
 }
 
 function observeRequest(

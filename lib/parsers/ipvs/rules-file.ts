@@ -18,6 +18,8 @@ export interface RulesProblem {
   readonly effect: 'stops' | 'skips' | 'unknown'
   readonly line: number
   readonly text: string
+  /** The line has a name that the check cannot look up. */
+  readonly hasName?: boolean
 }
 
 export interface Rules {
@@ -54,6 +56,10 @@ export function isScript(path: string, text: string): boolean {
   return (text.startsWith('#!') || path.endsWith('.sh')) && !/^[ \t]{0,80}-/m.test(text)
 }
 
+/** A line of a script that adds no rule, and can neither start another command nor continue in the next line. */
+const harmlessCommand: RegExp =
+  /^(?:set(?: -[euvx]*o?| pipefail)+|(?:[a-z/]*\/)?(?:echo|modprobe|sysctl|sleep) (?:[\w =.,:/>-]|"[^"`$\\]*"|'[^']*')*)$/
+
 const maxMistakes: number = 10_000
 const maxLineLength: number = 4_000
 
@@ -65,9 +71,9 @@ export function parseRulesFile(text: string, host: RulesHost, byShell = false): 
   let isComplete = true
   let mistakes = 0
   let number = 0
-  const note = (effect: RulesProblem['effect'], text: string): void => {
+  const note = (effect: RulesProblem['effect'], text: string, hasName?: boolean): void => {
     if (servedAtStop !== undefined) return
-    problems.getOrInsert(effect, { effect, line: number, text })
+    problems.getOrInsert(effect, { effect, line: number, text, hasName })
     if (effect === 'stops') servedAtStop = new Set(table.keys().filter(key => table.get(key)?.servers.size))
   }
   for (const [written] of text.matchAll(/[^\n]*\n?/g)) {
@@ -75,6 +81,7 @@ export function parseRulesFile(text: string, host: RulesHost, byShell = false): 
     // The loaders only remove comments that begin in the first column.
     if (written.startsWith('#') || written === '\n') continue
     const line: string = written.slice(0, maxLineLength).replace('\n', '')
+    if (byShell && harmlessCommand.test(removeShellSyntax(line).trim())) continue
     let rule = servedAtStop ? undefined : tryRule(byShell ? removeShellSyntax(line) : line, host, true)
     if (rule instanceof TableError || servedAtStop) {
       const error = rule
@@ -82,7 +89,7 @@ export function parseRulesFile(text: string, host: RulesHost, byShell = false): 
       if (error instanceof TableError) {
         const isUnknown: boolean = error instanceof LookupError || (byShell && rule instanceof TableError)
         const effect = isUnknown ? 'unknown' : byShell || error instanceof OptionError ? 'skips' : 'stops'
-        note(effect, explain(line, error, byShell))
+        note(effect, explain(line, error, byShell), error instanceof LookupError)
       }
       if ((error !== undefined || rule instanceof TableError) && ++mistakes === maxMistakes) {
         isComplete = false
@@ -136,6 +143,7 @@ function explain(line: string, { message }: TableError, byShell: boolean): strin
   const lookalike: string | undefined = explainLookalike(rule)
   if (lookalike !== undefined) return `the line ${lookalike}`
   if (rule.includes('$') || /^\s*\w+=/.test(rule)) return 'only a shell knows the values of variables'
+  if (byShell && !/^\s*(?:ipvsadm\s|-)/.test(rule)) return 'the check cannot evaluate this shell command'
   if (byShell || rule === line) return message
   return /(?:^|[ \t])#/.test(line)
     ? 'a comment must begin in the first column'

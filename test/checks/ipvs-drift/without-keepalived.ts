@@ -140,6 +140,20 @@ const faultyFiles: Scenarios = {
     names: [':1', 'typographic dash'],
   },
   '--config names a shell script': { ...withTable(`#!/bin/sh\n  # web\n${withPaths}`, webUp), state: 'OK' },
+  '--config names a shell script with harmless commands': {
+    ...withTable(
+      `#!/bin/bash\nset -euo pipefail\n/sbin/modprobe ip_vs # first\necho 1 >/proc/sys/net/ipv4/ip_forward\necho "a; b"\n${withPaths}`,
+      webUp,
+    ),
+    state: 'OK',
+  },
+  '--config names a shell script that pipes a rule to ipvsadm': {
+    ...withTable(`#!/bin/sh\necho "-A -t ${vip}:81" | ipvsadm -R\n${withPaths}`, webUp),
+    state: 'UNKNOWN',
+    rules: ['config-error'],
+    names: [':2', 'shell command'],
+    hints: ['plain call of ipvsadm'],
+  },
   '--config names a shell script with variables': {
     ...withTable(`#!/bin/sh\nVIP=${vip}\n${withPaths.replaceAll(vip, '$VIP')}`, webUp),
     state: 'UNKNOWN',

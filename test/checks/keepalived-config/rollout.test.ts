@@ -116,6 +116,38 @@ test('the fix for a cut password keeps the password, and does not show it', () =
   expect(inspect(cut.replace('!x9Qz', ''))).toEqual({ adverts, remarks: [] })
 })
 
+test.each([
+  ['auth_pass \u5bc6\u7801\u5bc6\u7801', 'auth_pass Ab3x9Qz', true],
+  ['auth_pass Ab3x9Qz12', 'auth_pass Ab3x9Qz', false],
+  ['192.0.2.10 192.0.2.11', '192.0.2.10\n192.0.2.11', true],
+  ['192.0.2.10 metric', '192.0.2.10', false],
+])('the fix for %s has the order only if it changes the adverts', (wrong, right, expected) => {
+  expect(inspect(good.replace(right, wrong)).remarks.map(hasOrder)).toEqual([expected])
+})
+
+test.each(['ab$q7', 'ab$q', 'ab$q7-x'])('the hint for the password %s shows no part of it', password => {
+  for (const definition of ['', '$q7=1\n']) {
+    const { remarks } = inspect(definition + good.replace('Ab3x9Qz', password))
+    expect(JSON.stringify(remarks)).not.toMatch(/\$\{?q/)
+  }
+})
+
+test.each(['config-not-loaded', 'virtual-server-missing', 'virtual-server-stray'])(
+  'the advice of %s to load an edited file warns of two MASTERs',
+  id => {
+    const hints = globSync(`${import.meta.dirname}/../*/wording.txt`)
+      .flatMap(path => readFileSync(path, 'utf8').split(/^ +(?=(?:OK|WARNING|CRITICAL|UNKNOWN|advice)\b)/im))
+      .filter(block => block.split(/\s/)[1] === id)
+      .flatMap(block => block.match(/hint: .*systemctl reload keepalived/g) ?? [])
+    const steps = explainedRules
+      .filter(({ rule }) => rule === id)
+      .flatMap(({ remedy }) => remedy.fix.filter(({ run }) => run?.includes('reload')))
+    expect(hints.length * steps.length).toBeGreaterThan(0)
+    for (const text of [...hints, ...steps.map(step => step.text)])
+      expect(text).toMatch(/become MASTER.*stop keepalived on the standby/)
+  },
+)
+
 test('the remedy of each rule with the order has it too', () => {
   const remedies = remediesOf('check_keepalived_config')
   const rules = new Set(

@@ -31,13 +31,15 @@ export function judgeErrors({ errors }: ExpectedFacts, config: string): Finding[
 export function judgeRulesFile({ faultyRules }: ExpectedFacts): Finding[] {
   if (!faultyRules?.ok) return faultyRules ? [reportUnreadable('config-unreadable', faultyRules)] : []
   const { path, problems, losesService } = faultyRules.value
-  return problems.toReversed().map(({ effect, line, text }) => {
+  return problems.toReversed().map(({ effect, line, text, hasName }) => {
     const place = `${path}:${line}`
     if (effect === 'unknown') {
-      const actions = [fix(`Write addresses and numbers in ${place}, as ipvsadm-save -n does`)]
+      const advice: string = hasName
+        ? `Write addresses and numbers in ${place}, as ipvsadm-save -n does`
+        : `Write a plain call of ipvsadm in ${place}, or give --config a file with the output of ipvsadm-save -n`
       return report('config-error', `${place}: ${text}; the comparison is incomplete`, {
         values: { line },
-        actions,
+        actions: [fix(advice)],
       })
     }
     const stops: boolean = effect === 'stops'

@@ -54,7 +54,7 @@ export function addDatabases(
   const problems: Finding[] = [...stalls.slice(0, 1), ...others]
   const databases = [...throughVip.slice(0, 1), ...direct].map(each => observe(each, options))
   const whole: Finding = problems.length === 0 ? verdict : group(verdict.text, [verdict, ...problems])
-  return { ...whole, observed: { ...whole.observed, databases } }
+  return { ...whole, notes: verdict.notes, observed: { ...whole.observed, databases } }
 }
 
 function observe(database: Database, options: TcpGiven): DatabaseResult {

@@ -22,5 +22,5 @@ export function adviseOnFlaws(verdict: Finding, facts: ServiceFacts<HttpAttempt>
     values: { flaws: found.join(',') },
     actions: [fix('Fix the program that writes this answer')],
   })
-  return group(verdict.text, [verdict, advice])
+  return { ...group(verdict.text, [verdict, advice]), notes: verdict.notes }
 }

@@ -1,7 +1,7 @@
 /** Changes and differences in an alarm. They are facts, so no sentence here calls one the cause. */
 
 import { fitToDirectors } from '../../../checks/fit-hints.ts'
-import { daemon, fix, look } from '../../../core/action.ts'
+import { daemon, fix, look, splitWarning } from '../../../core/action.ts'
 import { formatTime } from '../../../core/days.ts'
 import { unique } from '../../../core/lists.ts'
 import { count, joinWords, plural } from '../../../core/text.ts'
@@ -102,9 +102,14 @@ function adviseReload({ hosts, section }: Suspect, { settings, findDirector }: C
   const load = (names: string): string => `If the new value is right, load it on ${names}`
   const { reload } = settings.of(hosts[0] ?? '').sections.find(({ name }) => name === section) ?? {}
   const directors = hosts.map(host => ({ host, manager: findDirector(host)?.manager }))
+  // If only one director waits, the others may have loaded the change already.
+  const loadInOrder = (names: string): string =>
+    hosts.length > 1
+      ? `${splitWarning} Otherwise, if the new value is right, load it on ${names}`
+      : load(names)
   const actions = reload
     ? [fix(load(joinWords(hosts, 3)), reload)]
-    : fitToDirectors(directors, names => fix(load(names), daemon.reload))
+    : fitToDirectors(directors, names => fix(loadInOrder(names), daemon.reload))
   return actions.map(action => makeStep('fix it', action, false))
 }
 

@@ -59,8 +59,11 @@ export function conceal<Found extends Diagnostic<string, Phrase>>(diagnostic: Fo
   const sentence = joinPhrases(
     partsOf(text).map(part => (typeof part === 'string' ? hide(part) : { parts: [part] })),
   )
+  // A short word may be one of our own, unless it is the name of a definition.
   const hideAgain = (words: string) =>
-    hideOdd(words).replace(piece, word => (word.length > 2 && shownBefore.has(word) ? hidden : word))
+    hideOdd(words).replace(piece, (word, at: number, all: string) =>
+      shownBefore.has(word) && (word.length > 2 || /[${]/.test(all.charAt(at - 1))) ? hidden : word,
+    )
   // Quotes in a hint belong to a command, and a shell would expand asterisks.
   const hideInHint = (words: string) => hideAgain(words).replaceAll(hidden, 'HIDDEN')
   const hideValue = (value: string) => {

@@ -115,7 +115,7 @@ function lintLine(file: SourceFile, text: string, seen: Seen): void {
     note(seen.found, rule, {
       text: `the line contains ${name}, which keepalived reads as a letter`,
       mark: mark(file, seen.lines, { start, length: bytes.length }),
-      hint: [fixPasted(pasted, file)],
+      hint: [fixPasted(pasted, file, seen.lines)],
     })
   }
 }

@@ -105,13 +105,39 @@ function isSeparator(ascii: string, before: string, after: string = ' '): boolea
   return /[,;.]/.test(ascii) && (/^\s/.test(after) || (ascii === ',' && /\s\d+$/.test(before)))
 }
 
-/** A command for the whole file is only safe for characters that no name or Chinese text needs. */
-export function fixPasted(pasted: Pasted, { identity }: SourceFile): Action {
+type LineRange = [first: number, last: number]
+const rangesOfFiles = new WeakMap<SourceFile, ReadonlyMap<string, LineRange>>()
+
+/**
+ * The lines that one sed command may correct together, by the number of a line and the bytes of a lookalike.
+ * A range ends before a line that has this character in a comment, a quoted text or a secret.
+ */
+function findRanges(file: SourceFile): Map<string, LineRange> {
+  const ranges = new Map<string, LineRange>()
+  const open = new Map<string, LineRange>()
+  for (const [at, text] of file.text.split('\n').entries()) {
+    if (!/[\x80-\xff]/.test(text)) continue
+    const { found, corrected } = findPasted(text)
+    const kept: string = corrected + text.slice(findSecret(text)?.start ?? text.length)
+    for (const { bytes } of found.filter(each => !kept.includes(each.bytes))) {
+      const range: LineRange = open.getOrInsert(bytes, [at + 1, 0])
+      range[1] = at + 1
+      ranges.set(`${at + 1} ${bytes}`, range)
+    }
+    for (const bytes of open.keys()) if (kept.includes(bytes)) open.delete(bytes)
+  }
+  return ranges
+}
+
+/** A command is only safe for characters that no name or Chinese text needs. */
+export function fixPasted(pasted: Pasted, file: SourceFile, line: number): Action {
   const { character, bytes, ascii } = pasted
   const advice: string = writeFix(pasted)
   if (fullWidth.test(character)) return fix(advice)
   const pattern: string = Buffer.from(bytes, 'latin1').toString('hex').toUpperCase().replace(/../g, '\\x$&')
-  return fix(advice, `sed -i ${quoteWord(`s/${pattern}/${ascii}/g`)} ${quoteWord(identity)}`)
+  const range = rangesOfFiles.getOrInsertComputed(file, findRanges).get(`${line} ${bytes}`) ?? [line]
+  const script: string = `${[...new Set(range)].join()}s/${pattern}/${ascii}/g`
+  return fix(advice, `sed -i ${quoteWord(script)} ${quoteWord(file.identity)}`)
 }
 
 function isStructure({ ascii }: Pasted): boolean {
@@ -176,7 +202,7 @@ export function blamePasted(
     return {
       ...each,
       text: `${place} contains ${pasted.name}: ${each.text}`,
-      hint: [fixPasted(pasted, file)],
+      hint: [fixPasted(pasted, file, line)],
     }
   })
 }

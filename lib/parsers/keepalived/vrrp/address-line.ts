@@ -176,7 +176,15 @@ function readOptions(draft: LineDraft, words: readonly Word[], groups?: Readonly
     if (option === undefined && !isGroup) {
       if (groups === undefined && word.text === 'use_vmac') draft.vmac = true
       else if (at === comment) reportForeignComment(draft.report, word)
-      else if (comment < 0 || at < comment) remark(draft, word, `unknown word ${quoted(word)}`)
+      else if (comment < 0 || at < comment) {
+        const isAddress: boolean = parsePlain(word.text.split('/', 1)[0] ?? '') !== undefined
+        remark(
+          draft,
+          word,
+          `unknown word ${quoted(word)}`,
+          isAddress ? 'Write each address on its own line' : undefined,
+        )
+      }
       continue
     }
     const value = words[at + 1]

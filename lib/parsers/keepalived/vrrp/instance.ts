@@ -1,5 +1,6 @@
 /** A vrrp_instance, and its lines with special rules: see vrrp_parser.c of keepalived. */
 
+import { fix, rollOut } from '../../../core/action.ts'
 import { countBytes, cutBytes } from '../../../core/bytes.ts'
 import type { Mark } from '../../../core/mark.ts'
 import type { Value } from '../keyword.ts'
@@ -111,7 +112,11 @@ export const authPass = oneWord<InstanceDraft>('a password of at most 8 characte
   if (length <= 8) return
   const unit = length === value.length ? 'characters' : 'bytes'
   const text = `auth_pass has ${length} ${unit}: keepalived uses only the first 8 (${draft.owner})`
-  draft.report('auth-pass-cut', mark, text, 'Write only the first 8 characters, on every director')
+  // The 8 bytes may end inside a character, so that nobody can type them.
+  const hint = /^[ -~]{8}/.test(value)
+    ? 'Write only the first 8 characters, on every director'
+    : [fix('Choose a password of at most 8 ASCII characters'), rollOut]
+  draft.report('auth-pass-cut', mark, text, hint)
 })
 
 /** Stores a value that only strict mode checks. */

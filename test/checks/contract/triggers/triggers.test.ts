@@ -90,6 +90,14 @@ test('a threshold for connection tracking gets a note on a host without it', asy
   expect(await listNotes(variant, '', true)).toEqual([])
 })
 
+test('--loaded-within gets a note with --no-log', async () => {
+  const variant = variantOf('check_lvs_director')
+  expect(await listNotes(variant, '--loaded-within 1s --no-log', true)).toEqual([
+    '--loaded-within has no effect with --no-log',
+  ])
+  expect(await listNotes(variant, '--loaded-within 1s', true)).toEqual([])
+})
+
 describe('--state', () => {
   test.each([
     ['check_lvs_director', '-H lvs1', 'host-down', 'vip-missing'],

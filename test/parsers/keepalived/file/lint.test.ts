@@ -105,7 +105,15 @@ describe('messages', () => {
     expect(spellHint(only(Buffer.from(good, 'utf16le')).hint)).toContain(
       `iconv -f UTF-16LE -t UTF-8 -o ${path}.new ${path} && cp `,
     )
-    expect(spellHint(only('weight\u00a01\n').hint)).toContain(`sed -i 's/\\xC2\\xA0/ /g' ${path}`)
+    expect(spellHint(only('weight\u00a01\n').hint)).toContain(`sed -i '1s/\\xC2\\xA0/ /g' ${path}`)
+  })
+  test('a command for a pasted character spares comments, quoted texts and passwords', () => {
+    const [code, quoted, bare] = ['status_code 200\u2013299', 'auth_pass "a\u2013b"', 'auth_pass a\u2013b']
+    const lines = [code, '}', code, quoted, code, '# a\u2013b', code, bare, code]
+    const addresses = lintFile(fileOf(lines.join('\n'))).map(
+      ({ hint }) => /'([\d,]*)s/.exec(hint?.[0]?.command ?? '')?.[1],
+    )
+    expect(addresses).toEqual(['1,3', '1,3', '5', '7', '8', '9'])
   })
   test('the message counts the lines that end in CR LF', () => {
     expect(only(good.replace('\n', '\r\n')).text).toContain('1 of 7 lines')

@@ -1,9 +1,9 @@
-import { fix, type Hint } from '../../../../core/action.ts'
+import { fix, type Hint, splitWarning } from '../../../../core/action.ts'
 import { plural } from '../../../../core/text.ts'
 import type { TableService } from '../../../../parsers/ipvs/table.ts'
 import { removeService } from '../../../ipvs-commands.ts'
 import type { ServiceDrift } from '../../compare/compare.ts'
-import { adviseReload, adviseUndo, commandLimit } from '../../undo.ts'
+import { adviseReload, adviseReloadOrUndo, commandLimit } from '../../undo.ts'
 
 /** Offers to delete virtual servers that are not configured, but only if nothing suggests that somebody needs them. */
 export function adviseOnStrays(
@@ -16,7 +16,7 @@ export function adviseOnStrays(
   // So many entries, or a whole table, are the work of a program. A restart would not remove them.
   const isOfProgram: boolean = strays.length > commandLimit || configured.length === 0
   if (!isUsed && !isOfProgram && !strays.some(each => mayFollowScript(each, configured)))
-    return adviseUndo(...removals)
+    return adviseReloadOrUndo(removals)
   const it: string = plural(strays.length, 'it', 'them')
   const keep: string = `add ${it} to ${config}, or use --ignore if a script or another program manages ${it}`
   return [
@@ -25,7 +25,7 @@ export function adviseOnStrays(
         ? `Clients use ${plural(strays.length, 'it', 'at least one of them')}: ${keep}`
         : `If clients need ${it}, ${keep}`,
     ),
-    adviseReload(removals, `If you have removed ${it} from this file,`),
+    adviseReload(removals, `${splitWarning} Otherwise, if you have removed ${it} from this file,`),
   ]
 }
 

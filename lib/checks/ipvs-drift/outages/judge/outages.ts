@@ -18,7 +18,7 @@ import type { FailedHosts } from '../../health/judge/failed-hosts.ts'
 import { findCommonReason, valuesOf } from '../../health/judge/reasons.ts'
 import { aboutServices, hostOf, nameService, nameServices, placeOf } from '../../names.ts'
 import { report } from '../../rules.ts'
-import { adviseUndo, restoreSorry } from '../../undo.ts'
+import { adviseReloadOrUndo, adviseUndo, restoreSorry } from '../../undo.ts'
 import { describeDown } from './describe-down.ts'
 
 /** Why a virtual server can be out of service, worst first. */
@@ -114,7 +114,8 @@ function reportOutages(same: NonEmpty<Outage>, hosts: FailedHosts, canRepair: bo
   // keepalived never uses a sorry server beside the real servers.
   const isByHand = kind === 'sorry-server-active' && drifts.every(hasQuorum)
   const repair = isByHand ? drifts.flatMap(restoreSorry) : [daemon.restart]
-  const undo = canRepair ? adviseUndo(...repair) : undefined
+  const advice = kind === 'virtual-server-missing' ? adviseReloadOrUndo(repair) : adviseUndo(...repair)
+  const undo = canRepair ? advice : undefined
   const text = isOne ? describeOutage(first, kind, hosts) : describeOutages(drifts, kind, hosts)
   return report(kind, say`${text}${blameCheck(pairs)}`, {
     about: aboutServices(drifts, pairs.map(hostOf)),

@@ -1,4 +1,4 @@
-import { daemon, fix, look, runAfter } from '../../../../core/action.ts'
+import { daemon, fix, look, runAfter, splitWarning } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
@@ -57,7 +57,10 @@ function judgeFile({ facts, loaded, age }: DirectorView): Finding[] {
   const seconds = (facts.now - newest.modified) / 1000
   const text = `${newest.path} was changed ${describeAge(seconds)} ago, but keepalived has not loaded it since`
   const values = { file: newest.path, seconds: Math.round(seconds) }
-  const load = fix('Then load it', { ...daemon.reload, cutsOff: ['anything that the change removes'] })
+  const load = fix(`${splitWarning} Otherwise load it`, {
+    ...daemon.reload,
+    cutsOff: ['anything that the change removes'],
+  })
   const actions = [look('Check the change', lint), load]
   const details = [`keepalived has been running for ${describeAge(age)}`]
   return [report('config-not-loaded', text, { values, actions, details })]
