@@ -4,6 +4,11 @@ export function quoteWord(word = ''): string {
   return `'${word.replaceAll("'", "'\\''").replace(/\.(?= [A-Z])/g, ".''")}'`
 }
 
+/** Writes a command line for a shell. */
+export function quoteWords(words: readonly string[]): string {
+  return words.map(quoteWord).join(' ')
+}
+
 /** Splits a command line as a shell does, but expands nothing. */
 export function splitWords(line: string): string[] {
   const words = line.match(/(?:[^\s'"\\]|\\.|'[^']*'|"(?:[^"\\]|\\.)*")+/g) ?? []

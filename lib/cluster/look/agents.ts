@@ -1,3 +1,4 @@
+import { quoteWords } from '../../core/shell-word.ts'
 import { withinSeconds } from '../../probe/deadline.ts'
 import { askNrpeVersion } from '../../probe/net/nrpe.ts'
 import { type Failure, failure, type Outcome, success } from '../../probe/outcome.ts'
@@ -8,7 +9,7 @@ import type { Director } from '../site/file/directors.ts'
 import type { Site } from '../site/file/site.ts'
 import { listStates } from '../site/file/site-options.ts'
 import { findOwnPort } from '../site/file/ssh-login.ts'
-import { agentCommands, agentWords, joinCall } from '../site/options/agent-commands.ts'
+import { agentCommands, agentWords } from '../site/options/agent-commands.ts'
 import type { ClusterOptions } from '../site/options/options.ts'
 import type { Plan, PlanHost } from '../site/plan/plan.ts'
 import type { Report, View } from '../wire/answer.ts'
@@ -103,7 +104,7 @@ export async function askAgent(agent: Agent, asking: Asking): Promise<Reply> {
   const request: AgentRequest = {
     command: since === undefined ? agentCommands.status : agentCommands.history,
     words: seconds => agentWords(agent.calls, seconds, since),
-    newer: added.flatMap(call => (call ? ['--with', joinCall(call)] : [])),
+    newer: added.flatMap(call => (call ? ['--with', quoteWords(call)] : [])),
   }
   const read = (output: string) => {
     const answer = readAnswer(output)

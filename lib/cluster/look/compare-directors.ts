@@ -7,6 +7,7 @@ import { joinDifferences } from '../../checks/keepalived-config/pair/judge.ts'
 import { stateOf } from '../../checks/keepalived-config/rules.ts'
 import { daemon, elsewhere, fix, type Hint } from '../../core/action.ts'
 import { type About, aboutAll, type Finding, group, state } from '../../core/finding.ts'
+import { namesOf, orderBy } from '../../core/lists.ts'
 import { spell } from '../../core/phrase.ts'
 import { formatService } from '../../core/service.ts'
 import { severity } from '../../core/state.ts'
@@ -65,7 +66,7 @@ export function compareDirectors(
     const [own, peer] = isTurned ? [pair.peer, pair.own] : [pair.own, pair.peer]
     const adviseReload = findReload(own, peer)
     const findings = (isTurned ? compare(own, peer) : pair.differences)
-      .toSorted((one, other) => severity(stateOf(one.rule)) - severity(stateOf(other.rule)))
+      .toSorted(orderBy(({ rule }) => severity(stateOf(rule))))
       .slice(0, mostDifferences)
       .map(each => reportDifference(each, adviseReload(each) ?? nameFixes(each, own, peer), findBlock))
     const finding = findings.length === 0 ? state('OK', '') : group('', joinDifferences(findings))
@@ -159,7 +160,7 @@ function indexBlocks(directors: readonly ComparedDirector[]): ReadonlyMap<object
 
 function aboutInstances(instances: readonly DescribedInstance[]): About {
   const vips = instances.flatMap(vipsOf)
-  return { instances: instances.map(({ name }) => name), vips: vips.length === 0 ? undefined : vips }
+  return { instances: namesOf(instances), vips: vips.length === 0 ? undefined : vips }
 }
 
 function aboutServices(server: DescribedVirtualServer): About {

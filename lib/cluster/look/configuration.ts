@@ -1,6 +1,7 @@
 import { resolve } from 'node:path'
 import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
 import { override } from '../../core/finding.ts'
+import { namesOf, unique } from '../../core/lists.ts'
 import { summarize } from '../agent/summarize.ts'
 import {
   type Director,
@@ -68,7 +69,7 @@ async function findOutdatedCopies(
   )
   if (outdated[0] === undefined) return undefined
   const { file, setting } = outdated[0]
-  const hosts: string[] = outdated.map(({ name }) => name)
+  const hosts: string[] = namesOf(outdated)
   return { kind: 'outdated copies', hosts, file, setting, isInSiteFile: site.directors !== undefined }
 }
 
@@ -84,7 +85,7 @@ function findIgnoredFile(directors: readonly Director[]): Lapse | undefined {
 function findMismatch({ mismatches }: Plan): Lapse | undefined {
   const lost = mismatches.flatMap(each => each.lost ?? [])
   if (lost.length > 0) {
-    const vips = [...new Set(lost.map(({ host }) => host))]
+    const vips = unique(lost.map(({ host }) => host))
     const entries = [
       ...lost.flatMap(each => (each.port === undefined ? [] : formatSiteKey(each))),
       ...vips.filter(vip => lost.every(({ host, port }) => host !== vip || port === undefined)),

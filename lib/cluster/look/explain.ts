@@ -1,7 +1,8 @@
 /** Why NRPE or ssh has no answer of an agent, and what to do about it. */
 
 import { type Action, elsewhere, fix, type Hint, look, orElse } from '../../core/action.ts'
-import { quoteWord } from '../../core/shell-word.ts'
+import { namesOf } from '../../core/lists.ts'
+import { quoteWord, quoteWords } from '../../core/shell-word.ts'
 import { sshService } from '../../core/ssh-call.ts'
 import { type Family, writeFor } from '../../core/systems.ts'
 import { quote, shorten } from '../../core/text.ts'
@@ -11,7 +12,7 @@ import { overload } from '../../probe/overload.ts'
 import type { CommandResult } from '../../probe/programs/command.ts'
 import { emptySite, type Site } from '../site/file/site.ts'
 import { findSshPort, findSshUser, setupKey } from '../site/file/ssh-login.ts'
-import { joinCall } from '../site/options/agent-commands.ts'
+import { lastLine } from '../wire/envelope.ts'
 import { type Jump, locateFailure } from './jump-host.ts'
 import { isDropped, type Login } from './ssh.ts'
 
@@ -124,10 +125,6 @@ function explainOutput(output: string): Failure {
   return /unknown option/.test(output) ? { ...explain(text, install), cause: 'older-agent' } : explain(text)
 }
 
-function lastLine(output: string): string {
-  return output.trimEnd().split('\n').at(-1) ?? ''
-}
-
 function explainConnection(message: string, attempt: SshCall): Failure {
   const { family, unreadKey } = attempt
   if (/IDENTIFICATION HAS CHANGED/.test(message))
@@ -169,7 +166,7 @@ function explainConnection(message: string, attempt: SshCall): Failure {
 
 /** ssh does not show which host is silent. */
 export function describeSilence({ jumps }: Pick<Login, 'jumps'>): string {
-  const names: string = jumps.map(({ name }) => name).join(',')
+  const names: string = namesOf(jumps).join(',')
   return names === '' ? 'no answer in time' : `no answer in time through the jump host ${names}`
 }
 
@@ -184,7 +181,7 @@ function explainJump(message: string, { name, destination }: Jump, attempt: SshC
         adviseChangedKey(message, { ...attempt, isSetUp: false }),
       )
     const file: string = site.ssh['known-hosts'] ?? '/etc/ssh/ssh_known_hosts'
-    const command: string = joinCall(['ssh', '-o', `UserKnownHostsFile=${file}`, ...destination, 'true'])
+    const command: string = quoteWords(['ssh', '-o', `UserKnownHostsFile=${file}`, ...destination, 'true'])
     const accept: Action = fix('Accept its key, as root on the monitoring host', command)
     return explain(`the host key of ${host} is unknown`, elsewhere(accept))
   }
@@ -221,7 +218,7 @@ function writeLogin(program: 'ssh' | 'ssh-copy-id', { address, site }: SshCall):
     user === undefined ? address : `${user}@${address}`,
     ...(program === 'ssh' ? ['true'] : []),
   ]
-  return joinCall(words)
+  return quoteWords(words)
 }
 
 /** The user of a monitoring system has no keys of its own, and cannot log in by hand. */
@@ -241,5 +238,5 @@ function adviseChangedKey(message: string, attempt: SshCall): Action {
   const [, file] = /^Offending \S+ key in ([^\n]+):\d+\s*$/m.exec(message) ?? []
   const [, name = attempt.address] = /ost key for (\S+) has changed/.exec(message) ?? []
   const words: string[] = ['ssh-keygen', ...(file === undefined ? [] : ['-f', file]), '-R', name]
-  return elsewhere(fix(condition, joinCall(words)))
+  return elsewhere(fix(condition, quoteWords(words)))
 }

@@ -26,9 +26,7 @@ export async function readFiles(
   context: Context,
 ): Promise<Snapshot> {
   const { site, named } = await readCluster(options, context.probes, context.deadline)
-  const directors = await Promise.all(
-    nameDirectors(named, new Set()).map(each => readFor(version, each, context)),
-  )
+  const directors = await Promise.all(nameDirectors(named).map(each => readFor(version, each, context)))
   refuseUnknownTrackers(directors, options)
   const layout = describeCluster(makePlan(directors, site), directors, site)
   const reports = await Promise.all(directors.map(each => checkFile(each, version, context)))

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path'
-import { quoteWord } from '../../core/shell-word.ts'
+import { quoteWords } from '../../core/shell-word.ts'
 import { openStored } from '../../probe/files/stored-file.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { compareGenerated } from '../site/options/monitored.ts'
@@ -27,6 +27,6 @@ export async function checkGenerated(
   const named = options.site === undefined ? options.config : ['--site', resolve(options.site)]
   const command = last?.startsWith('lvs-checks objects ')
     ? last
-    : `lvs-checks objects ${generated.format} ${named.map(quoteWord).join(' ')} -o DIR`
+    : `lvs-checks objects ${generated.format} ${quoteWords(named)} -o DIR`
   return [{ kind: 'outdated objects', ...changes, command }]
 }

@@ -1,4 +1,4 @@
-import { quoteWord } from '../../core/shell-word.ts'
+import { quoteWords } from '../../core/shell-word.ts'
 import { parseTypedHost } from '../../core/typed-host.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import type { Probes } from '../../probe/probes.ts'
@@ -66,7 +66,7 @@ export function writeProxyCommand(jumps: readonly (Jump & { settings: readonly s
   if (last === undefined) return []
   const settings: string[] = [...writeProxyCommand(jumps.slice(0, -1)), ...last.settings]
   const words: string[] = ['sh', '-c', script, last.name, ...settings.flatMap(each => ['-o', each])]
-  const command: string = [...words, ...last.destination].map(quoteWord).join(' ').replaceAll('%', '%%')
+  const command: string = quoteWords([...words, ...last.destination]).replaceAll('%', '%%')
   return [`ProxyCommand=${command} -W '[%h]:%p'`]
 }
 

@@ -1,3 +1,4 @@
+import { unique } from '../../core/lists.ts'
 import { withoutSecrets } from '../../parsers/keepalived/without-secrets.ts'
 import { type Director, vipsOf } from '../site/file/directors.ts'
 import { listLocalPorts } from '../site/plan/listeners.ts'
@@ -23,7 +24,7 @@ export function listOrigins(directors: readonly Director[]): Origin[] {
       age,
       silence: silence?.text,
       strangers: strangers.length === 0 ? undefined : strangers,
-      ports: open.length === 0 ? undefined : [...new Set(open.map(({ port }) => port))],
+      ports: open.length === 0 ? undefined : unique(open.map(({ port }) => port)),
       isAlone: isAlone || undefined,
     }
   })

@@ -1,10 +1,12 @@
 import { parseEndpoint } from '../../core/endpoint.ts'
+import { namesOf, unique } from '../../core/lists.ts'
 import { advise } from '../../core/nearest.ts'
 import { quote } from '../../core/text.ts'
 import { describeFailure } from '../agent/summarize.ts'
 import type { ClusterOptions } from '../site/options/options.ts'
 import type { NamedHost } from '../wire/layout.ts'
 import type { Snapshot } from '../wire/look.ts'
+import { listPrograms } from '../wire/older-trees.ts'
 import type { SentProgram } from '../wire/program.ts'
 
 /**
@@ -17,7 +19,7 @@ export function findPlannedHosts(
 ): Pick<Snapshot, 'planned' | 'problem'> {
   if (planned.length + downtimes.length === 0) return {}
   const own = [...layout.directors, ...layout.realServers]
-  const programs = views.flatMap(each => each.programs ?? [])
+  const programs = listPrograms(views)
   const backEnds: NamedHost[] = listBehindProxies(programs)
   const hosts = [...own, ...backEnds]
   const names = new Map([
@@ -32,7 +34,7 @@ export function findPlannedHosts(
   const websites = new Set([
     ...programs.flatMap(({ websites = [], pools }) => [
       ...websites.flatMap(each => each.names),
-      ...pools.map(({ name }) => name),
+      ...namesOf(pools),
     ]),
     ...(asked?.visits.map(({ name }) => name) ?? []),
   ])
@@ -43,11 +45,11 @@ export function findPlannedHosts(
       each =>
         [word, word.split('.')[0]].includes(each.name) || each.addresses.some(one => addresses.includes(one)),
     )
-    return [names.get(word) ?? [], behind.map(({ name }) => name), websites.has(word) ? word : []].flat()
+    return [names.get(word) ?? [], namesOf(behind), websites.has(word) ? word : []].flat()
   }
   const unknown = planned.find(each => findAll(each).length === 0)
-  if (unknown === undefined) return { planned: [...new Set([...planned, ...downtimes].flatMap(findAll))] }
-  const known: string[] = [...hosts.map(({ name }) => name), ...websites]
+  if (unknown === undefined) return { planned: unique([...planned, ...downtimes].flatMap(findAll)) }
+  const known: string[] = [...namesOf(hosts), ...websites]
   const advice = advise(unknown, known, 'lvs-checks status shows their names')
   return { problem: describeFailure(`--planned: unknown host ${quote(unknown)}, ${advice}`) }
 }
@@ -57,8 +59,6 @@ function listBehindProxies(programs: readonly SentProgram[]): NamedHost[] {
   const servers = programs.flatMap(({ pools }) => pools.flatMap(each => each.servers))
   return [...Map.groupBy(servers, ({ name }) => name)].map(([name, same]) => ({
     name,
-    addresses: [
-      ...new Set(same.flatMap(({ address }) => [address, parseEndpoint(address)?.host ?? address])),
-    ],
+    addresses: unique(same.flatMap(({ address }) => [address, parseEndpoint(address)?.host ?? address])),
   }))
 }

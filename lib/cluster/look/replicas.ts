@@ -3,11 +3,13 @@
 import { isPaused, type Pool, type Server, splitAddress } from '../../balancers/tree.ts'
 import { parseAddress } from '../../core/address.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
+import { groupAlike } from '../../core/group-alike.ts'
+import { namesOf } from '../../core/lists.ts'
 import type { DatabaseResult } from '../../core/observed.ts'
 import type { Replication } from '../../core/replication.ts'
 import { AddressIndex } from '../site/plan/address-index.ts'
 import type { Snapshot } from '../wire/look.ts'
-import { readTree } from '../wire/older-trees.ts'
+import { listPools, listPrograms } from '../wire/older-trees.ts'
 import type { Replica } from '../wire/replication.ts'
 import { identifyReplica, isCurrent, isWaitingReplica } from '../wire/sighting-times.ts'
 import type { Sightings } from '../wire/sightings.ts'
@@ -32,13 +34,13 @@ export function findReplicas(
 
 export function listReplicas({ layout, reports, views, direct = [] }: Seen): Replica[] {
   const asked = reports.filter(({ observed }) => observed?.databases?.length)
-  const programs = views.flatMap(view => view.programs ?? [])
+  const programs = listPrograms(views)
   const hasPatroni: boolean = programs.some(({ pools }) =>
     pools.some(({ servers }) => servers.some(each => each.replication)),
   )
   if (asked.length === 0 && !hasPatroni) return []
   const index = new AddressIndex(layout)
-  const allPools: Pool[] = programs.flatMap(each => readTree(each, []).pools)
+  const allPools: Pool[] = listPools(views)
   return layout.services.flatMap(({ key: service, scheduler }) => {
     const results: DatabaseResult[] = asked.flatMap(each =>
       index.serviceOf(each)?.key === service ? (each.observed?.databases ?? []) : [],
@@ -55,7 +57,7 @@ export function listReplicas({ layout, reports, views, direct = [] }: Seen): Rep
       return address && isReplica ? readOwn(server?.name ?? index.nameOf(address), result) : []
     })
     // With several pools, it is unknown which leader has answered.
-    const hasOnePool: boolean = new Set(pools.map(({ name }) => name)).size === 1
+    const hasOnePool: boolean = new Set(namesOf(pools)).size === 1
     const hasOwnDatabases: boolean = scheduler === undefined && pools.length === 0
     const ofDirectors = direct.flatMap(({ key, host, database }) =>
       key === service && hasOwnDatabases && database && isOwn(database, host, key, views)
@@ -70,7 +72,7 @@ export function listReplicas({ layout, reports, views, direct = [] }: Seen): Rep
       ...(atVip && hasOnePool ? pools.flatMap(pool => listOfLeader(pool, atVip)) : []),
     ]
     const protocol: string = results[0]?.protocol ?? 'postgresql'
-    return [...Map.groupBy(all, ({ name }) => name).values()].flatMap(same => {
+    return groupAlike(all, ({ name }) => name).flatMap(same => {
       const best: Named | undefined = same.find(({ state }) => state !== 'unknown') ?? same[0]
       return best === undefined ? [] : { ...best, service, protocol }
     })

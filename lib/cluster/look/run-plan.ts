@@ -1,3 +1,4 @@
+import { unique } from '../../core/lists.ts'
 import { runInTurns, waitUntilIdle } from '../../probe/concurrency.ts'
 import { handleEvents, pause } from '../../probe/pause.ts'
 import { Turns } from '../../probe/turns.ts'
@@ -154,7 +155,7 @@ function findSuspects(heard: readonly Heard[], index: AddressIndex): string[] {
   const behind = subjects.flatMap(({ servers, services = [] }) =>
     servers !== undefined ? [] : [...services].flatMap(service => listHosts(service, index)),
   )
-  return [...new Set([...subjects.flatMap(({ servers = [] }) => [...servers]), ...behind])]
+  return unique([...subjects.flatMap(({ servers = [] }) => [...servers]), ...behind])
 }
 
 function listHosts(service: VirtualService | undefined, index: AddressIndex): string[] {

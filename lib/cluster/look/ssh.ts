@@ -1,4 +1,4 @@
-import { quoteWord } from '../../core/shell-word.ts'
+import { quoteWord, quoteWords } from '../../core/shell-word.ts'
 import { newerOptionsVariable, sshVariable } from '../../core/ssh-call.ts'
 import { type Deadline, remaining } from '../../probe/deadline.ts'
 import { pause, waitAtMost } from '../../probe/pause.ts'
@@ -8,7 +8,6 @@ import { Turns } from '../../probe/turns.ts'
 import { listSetupKeys } from '../site/file/setup-keys.ts'
 import type { Site } from '../site/file/site.ts'
 import { acceptsSetup, findSshUser, locateHostKeys, setupUser } from '../site/file/ssh-login.ts'
-import { joinCall } from '../site/options/agent-commands.ts'
 import { addCredentials, type Jump, listJumps, locateFailure, writeProxyCommand } from './jump-host.ts'
 
 /** How this user logs in to one host. */
@@ -169,6 +168,6 @@ export function writeRemoteCommand(
   newer: readonly string[] = [],
 ): string {
   const variables = `PATH=${quoteWord(folders.join(':'))}:"$PATH" ${sshVariable}=${ssh.sudo ? 'sudo' : 'user'}`
-  const more = newer.length === 0 ? '' : ` ${newerOptionsVariable}=${quoteWord(joinCall(newer))}`
-  return `env ${variables}${more} ${joinCall(words)}`
+  const more = newer.length === 0 ? '' : ` ${newerOptionsVariable}=${quoteWord(quoteWords(newer))}`
+  return `env ${variables}${more} ${quoteWords(words)}`
 }

@@ -1,3 +1,4 @@
+import { unique } from '../../core/lists.ts'
 import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import { openStored } from '../../probe/files/stored-file.ts'
 import { type Failure, failure, type Outcome } from '../../probe/outcome.ts'
@@ -82,7 +83,7 @@ export class Survey {
   async start(named: readonly DirectorSource[]): Promise<this> {
     this.#seeksPeers =
       this.#surveying.site.directors === undefined && named.length === 1 && named[0]?.copy === undefined
-    const directors = nameDirectors(named, new Set())
+    const directors = nameDirectors(named)
     await Promise.all(
       named.map((source, at) => this.#add(source, directors[at] ?? { name: '', address: '' })),
     )
@@ -245,7 +246,7 @@ export class Survey {
         .filter(each => !description?.addresses.includes(each) && !each.startsWith('fe80:')),
     )
     const [longest = []] = lists.toSorted((one, other) => other.length - one.length)
-    const peers = [...new Set(longest)].slice(0, mostDirectors - 1)
+    const peers = unique(longest).slice(0, mostDirectors - 1)
     this.#entries = this.#entries.filter(({ isPeer, address }) => !isPeer || peers.includes(address))
     const added = peers.filter(peer => !this.#entries.some(each => each.isPeer && each.address === peer))
     await Promise.all(

@@ -1,10 +1,13 @@
 /** Finds the websites and services for the keys `traffic` of the site file. Only the agents know the names of websites. */
+
 import { matchesName } from '../../balancers/tree.ts'
+import { namesOf, unique, uniqueBy } from '../../core/lists.ts'
 import { advise } from '../../core/nearest.ts'
 import { toSiteKey } from '../site/file/service-key.ts'
 import type { Site } from '../site/file/site.ts'
 import { isGiven, type SiteTraffic } from '../site/file/site-traffic.ts'
 import type { Snapshot } from '../wire/look.ts'
+import { listPrograms } from '../wire/older-trees.ts'
 import type { TrafficSetting } from '../wire/traffic.ts'
 
 export interface PlacedSettings {
@@ -21,9 +24,9 @@ export function placeTrafficSettings(
 ): PlacedSettings {
   const { websites = new Map(), services = new Map() } = trafficEntries ?? {}
   const byName: Entries = new Map([...websites].map(([name, each]) => [name.toLowerCase(), each]))
-  const programs = views.flatMap(each => each.programs ?? [])
+  const programs = listPrograms(views)
   const known: (readonly string[])[] = programs.flatMap(each => each.websites ?? []).map(({ names }) => names)
-  const pools: string[] = [...new Set(programs.flatMap(each => each.pools.map(({ name }) => name)))]
+  const pools: string[] = unique(programs.flatMap(each => namesOf(each.pools)))
   const keys: string[] = layout.services.map(({ key }) => key)
   const all: TrafficSetting[] = [
     ...convert(undefined, traffic),
@@ -34,8 +37,7 @@ export function placeTrafficSettings(
   // A silent director may have the website.
   const isComplete: boolean = layout.directors.every(({ name }) => views.some(({ host }) => host === name))
   return {
-    settings:
-      all.length === 0 ? undefined : [...new Map(all.map(each => [JSON.stringify(each), each])).values()],
+    settings: all.length === 0 ? undefined : uniqueBy(all, each => JSON.stringify(each)),
     notes: isComplete
       ? [...adviseOnWebsites(byName, known.flat(), pools), ...adviseOnServices(services, keys.map(toSiteKey))]
       : [],
@@ -76,7 +78,7 @@ function convert(of: string | undefined, given: SiteTraffic | undefined): Traffi
 }
 
 function adviseOnWebsites(entries: Entries, websites: readonly string[], pools: readonly string[]): string[] {
-  const names: string[] = [...new Set(websites.map(name => name.toLowerCase()))]
+  const names: string[] = unique(websites.map(name => name.toLowerCase()))
   const exact = new Set([...names, ...pools.map(name => name.toLowerCase())])
   const unknown: string | undefined = entries
     .keys()

@@ -1,5 +1,6 @@
 import { elsewhere, fix, type Hint } from '../../core/action.ts'
 import { formatSize, outputLimits } from '../../core/limits.ts'
+import { unique } from '../../core/lists.ts'
 import { type Family, listSystems } from '../../core/systems.ts'
 import { openStored } from '../../probe/files/stored-file.ts'
 import { installCommand } from '../../probe/host/install-command.ts'
@@ -172,7 +173,7 @@ async function explainLimit({ stdout }: CommandResult): Promise<Failure | undefi
 }
 
 function listPluginFolders({ nrpe }: Site): string[] {
-  return [...new Set([nrpe.plugins ?? [], pluginFolders].flat())]
+  return unique([nrpe.plugins ?? [], pluginFolders].flat())
 }
 
 function familyWords(options: Reaching['options']): string[] {

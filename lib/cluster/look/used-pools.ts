@@ -1,11 +1,12 @@
 /** A reload clears the counters of a proxy, and nginx has none. So the monitoring host remembers which pools it has seen in use. */
+
 import { showsUse } from '../../balancers/tree.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { ClusterOptions } from '../site/options/options.ts'
 import { names } from '../wire/fields.ts'
 import { unpackHandover } from '../wire/handover-content.ts'
 import type { Snapshot } from '../wire/look.ts'
-import { readTree } from '../wire/older-trees.ts'
+import { listPools } from '../wire/older-trees.ts'
 import { openOfCluster } from './last-known.ts'
 
 /** Returns the pools that earlier runs have seen in use, and adds those of this one for the next. */
@@ -14,7 +15,7 @@ export async function recallUsedPools(
   options: ClusterOptions,
   probes: Probes,
 ): Promise<string[] | undefined> {
-  const pools = views.flatMap(({ programs = [] }) => programs.flatMap(each => readTree(each, []).pools))
+  const pools = listPools(views)
   if (pools.length === 0) return undefined
   const directors = layout.directors.map(({ addresses }) => addresses[0])
   const file = openOfCluster('usedPools', [options, directors], probes, names)

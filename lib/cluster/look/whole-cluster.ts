@@ -21,6 +21,7 @@ import { refuseUnknownTrackers } from '../site/plan/mismatches.ts'
 import type { Plan } from '../site/plan/plan.ts'
 import { describeCluster } from '../site/plan/plan-layout.ts'
 import type { Snapshot } from '../wire/look.ts'
+import { listPrograms } from '../wire/older-trees.ts'
 import type { SentProgram } from '../wire/program.ts'
 import { ratePage } from '../wire/website-answers.ts'
 import type { AskedCluster, Asking } from './agents.ts'
@@ -89,7 +90,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
       return { look: finish({ problem, layout: emptyLayout(ofChecks.layout.name), reports: [], views: [] }) }
     const gathered: Gathered = await addWebsites(ofChecks, plan, asking)
     const { sources, silentPeers } = await survey.finish(0)
-    const directors = nameDirectors(sources, new Set())
+    const directors = nameDirectors(sources)
     const found: AskedCluster = { directors, plan, asking }
     const { reports: compared, lapses } = await checkConfiguration(found, silentPeers)
     refuseUnknownTrackers(directors, given)
@@ -130,7 +131,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
 
 /** Only the answers of the agents show the websites. */
 async function addWebsites(gathered: Gathered, plan: Plan, asking: Asking): Promise<Gathered> {
-  const programs: SentProgram[] = gathered.views.flatMap(each => each.programs ?? [])
+  const programs: SentProgram[] = listPrograms(gathered.views)
   const hasAny: boolean =
     asking.site.websites !== undefined || programs.some(({ websites }) => websites?.some(each => each.access))
   if (!hasAny || asking.options.configuration) return gathered

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Gap } from '../../core/gap.ts'
+import { unique } from '../../core/lists.ts'
 import type { Measured } from '../../core/prometheus.ts'
 import type { State } from '../../core/state.ts'
 import { worst } from '../../core/state.ts'
@@ -204,7 +205,7 @@ export function assumeHealthyHosts(cluster: Cluster): Cluster {
   const directors = cluster.directors.map(({ name, model }) => ({
     name,
     model,
-    addresses: [...new Set(model.instances.flatMap(({ unicastSource }) => unicastSource?.value ?? []))],
+    addresses: unique(model.instances.flatMap(({ unicastSource }) => unicastSource?.value ?? [])),
   }))
   return {
     ...cluster,

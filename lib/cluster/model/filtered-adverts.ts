@@ -29,8 +29,11 @@ function sizeOf({ first, last }: Span): number {
 
 /** The same instance on two directors. Its name may differ, but not its VIPs. */
 export function arePartners(one: Instance, other: Instance): boolean {
-  const vips = new Set([...one.held, ...one.notHeld])
-  return vips.size === 0
-    ? one.name === other.name
-    : [...other.held, ...other.notHeld].some(vip => vips.has(vip))
+  const vips = new Set(listInstanceVips(one))
+  return vips.size === 0 ? one.name === other.name : listInstanceVips(other).some(vip => vips.has(vip))
+}
+
+/** The VIPs of an instance, whether its director has them or not. */
+export function listInstanceVips({ held, notHeld }: Instance): string[] {
+  return [...held, ...notHeld]
 }

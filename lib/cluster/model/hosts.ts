@@ -1,10 +1,19 @@
+import type { OwnProgram } from '../../balancers/program.ts'
+import { namesOf } from '../../core/lists.ts'
 import { type FailingTracker, joinObserved, type Observed } from '../../core/observed.ts'
 import { undescribed } from '../site/file/directors.ts'
 import type { Instance, Report, View } from '../wire/answer.ts'
 import type { NamedHost } from '../wire/layout.ts'
 import type { Snapshot, Source } from '../wire/look.ts'
 import { listDrops } from './filtered-adverts.ts'
-import { type Director, Observation, type ObservedInstance, type Parts, type RealServer } from './parts.ts'
+import {
+  type Director,
+  Observation,
+  type ObservedInstance,
+  type OwnTree,
+  type Parts,
+  type RealServer,
+} from './parts.ts'
 
 export function listHosts(
   snapshot: Snapshot,
@@ -119,10 +128,10 @@ function markFollower(
   leaderScripts: readonly string[],
 ): ObservedInstance {
   if (instance.role !== 'FAULT') return instance
-  const reasons: string[] = [
+  const reasons: string[] = namesOf([
     ...(instance.standing?.trackers ?? []).filter(({ state }) => state === 'fails'),
     ...failing.filter(({ instances }) => instances.includes(instance.name)),
-  ].map(({ name }) => name)
+  ])
   const isFollower: boolean = reasons.length > 0 && reasons.every(name => leaderScripts.includes(name))
   return isFollower ? { ...instance, isFollower } : instance
 }
@@ -156,4 +165,17 @@ function findBinding(
     return undefined
   if (vips.every(({ bound }) => bound === 0)) return 'removed'
   return vips.every(({ needed, bound }) => bound === needed) ? 'bound' : 'partly removed'
+}
+
+/** The program that serves a service on a director. */
+export function findProgram(director: Director | undefined, service: string): OwnProgram | undefined {
+  return director?.programs.find(({ services }) => services.includes(service))
+}
+
+/** The program that a tree describes. Undefined for IPVS. */
+export function findProgramOfTree(
+  { director, balancer }: OwnTree,
+  { findDirector }: Parts,
+): OwnProgram | undefined {
+  return findDirector(director)?.programs.find(({ name }) => name === balancer.name)
 }

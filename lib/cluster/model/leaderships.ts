@@ -1,13 +1,15 @@
 /** A VIP may follow the leader of a database: a tracked script then passes on that director, and fails on each follower on purpose. */
 
+import { namesOf, unique } from '../../core/lists.ts'
 import type { DescribedInstance, DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import type { Tracked } from '../../simulation/situation.ts'
 import type { Instance } from '../wire/answer.ts'
 import type { Snapshot } from '../wire/look.ts'
+import { listInstanceVips } from './filtered-adverts.ts'
 import type { Director, LeaderCandidate, Leadership } from './parts.ts'
 
 export function findLeaderships({ leaderScripts }: Snapshot, directors: readonly Director[]): Leadership[] {
-  return [...new Set(leaderScripts)].map(script => ({
+  return unique(leaderScripts).map(script => ({
     script,
     members: directors.flatMap(each => readCandidate(each, script) ?? []),
   }))
@@ -32,7 +34,7 @@ function readCandidate(director: Director, script: string): LeaderCandidate | un
   const failures = director.failing.filter(isScript)
   const findTracker = ({ standing }: Instance) => standing?.trackers.find(isScript)
   const named = new Set([
-    ...listFollowers(director.model, script).map(({ name }) => name),
+    ...namesOf(listFollowers(director.model, script)),
     ...failures.flatMap(({ instances }) => instances),
   ])
   const instances = director.instances
@@ -51,7 +53,7 @@ function readCandidate(director: Director, script: string): LeaderCandidate | un
   return {
     host: director.name,
     instances: instances?.map(({ name }) => name) ?? [],
-    vips: instances?.flatMap(({ held, notHeld }) => [...held, ...notHeld]) ?? [],
+    vips: instances?.flatMap(listInstanceVips) ?? [],
     isHolder,
     role: findRole(),
   }

@@ -1,6 +1,7 @@
 import { minSecondsForMail } from '../../balancers/traffic/traffic.ts'
 import type { Action } from '../../core/action.ts'
 import type { About } from '../../core/finding.ts'
+import { unique } from '../../core/lists.ts'
 import type { Phrase } from '../../core/phrase.ts'
 import type { Basis, Impact, Links, RuleId } from '../../core/rule.ts'
 import type { State } from '../../core/state.ts'
@@ -71,7 +72,7 @@ export function isOutage({ shows, clients, values }: Problem): boolean {
 }
 
 export function hostsOf(problems: readonly Problem[]): string[] {
-  return [...new Set(problems.map(({ host }) => host))]
+  return unique(problems.map(({ host }) => host))
 }
 
 export function doClientsNotice({ clients }: Problem): boolean {
@@ -136,4 +137,9 @@ export function problemsOf({
   consequences,
 }: Readonly<Record<'alike' | 'consequences', readonly Problem[]>>): Problem[] {
   return [...alike, ...consequences]
+}
+
+/** The VIPs of these services. */
+export function listVipsOf(services: readonly Service[]): string[] {
+  return unique(services.flatMap(({ vip }) => vip ?? []))
 }

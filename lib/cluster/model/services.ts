@@ -1,7 +1,7 @@
 import type { RequestResult } from '../../core/observed.ts'
 import { gatewaysOf } from '../../simulation/ipvs/gateways.ts'
 import { hasTrait } from '../rules/rule-index.ts'
-import { AddressIndex } from '../site/plan/address-index.ts'
+import { AddressIndex, groupRequests } from '../site/plan/address-index.ts'
 import type { Report } from '../wire/answer.ts'
 import type { VirtualService } from '../wire/layout.ts'
 import type { DirectAnswer, Snapshot } from '../wire/look.ts'
@@ -50,14 +50,6 @@ export function makeServices(snapshot: Snapshot, finders: Finders): Pick<Parts, 
     return service
   })
   return { services, trees }
-}
-
-/** Returns the results of check_vip_service, by the keys of their services. */
-export function groupRequests({ reports }: Snapshot, index: AddressIndex): Map<string | undefined, Report[]> {
-  return Map.groupBy(
-    reports.filter(({ check }) => check === 'check_vip_service'),
-    report => index.serviceOf(report)?.key,
-  )
 }
 
 function listResults(reports: readonly Report[] = []): RequestResult[] {

@@ -1,7 +1,9 @@
 /** The traffic of the directors that have the clients, and the limits that the site file sets for it. */
+
 import { defaultLimits, type TrafficLimits } from '../../balancers/traffic/judge.ts'
 import { chooseTraffic, type Traffic } from '../../balancers/traffic/traffic.ts'
-import type { Pool } from '../../balancers/tree.ts'
+import type { Verdict } from '../../balancers/traffic/verdict.ts'
+import type { Pool, Server } from '../../balancers/tree.ts'
 import type { TrafficSetting } from '../wire/traffic.ts'
 import type { OwnTree, Parts } from './parts.ts'
 
@@ -13,15 +15,10 @@ export function listActiveTrees(parts: Parts): readonly OwnTree[] {
   return knownActive.getOrInsertComputed(parts.trees, () => selectActive(parts))
 }
 
-function selectActive({ trees, services, findDirector }: Parts): OwnTree[] {
-  return trees.flatMap(tree => {
+function selectActive(parts: Parts): OwnTree[] {
+  return parts.trees.flatMap(tree => {
     const { director } = tree
-    const held = new Set([
-      ...(findDirector(director)?.sockets.flatMap(({ key, isHeld }) => (isHeld ? key : [])) ?? []),
-      ...services.flatMap(({ key, branches }) =>
-        branches.some(each => each.director === director && each.isActive) ? key : [],
-      ),
-    ])
+    const held = new Set([...listHeldSockets(director, parts), ...listActiveServices(director, parts)])
     const select = <Part extends Pick<Pool, 'services'>>(all: readonly Part[]): Part[] =>
       all.flatMap(each => {
         const own: string[] = each.services.filter(key => held.has(key))
@@ -93,4 +90,21 @@ export function findLimits(
   const critical: number | undefined = find('critical')
   const warning: number = find('warning') ?? Math.min(defaultLimits.warning, critical ?? 1)
   return { warning, critical: Math.max(warning, critical ?? defaultLimits.critical), slowMs: find('slowMs') }
+}
+
+/** The services whose VIP a director holds, among those that it serves itself. */
+export function listHeldSockets(director: string, { findDirector }: Parts): string[] {
+  return findDirector(director)?.sockets.flatMap(({ key, isHeld }) => (isHeld ? key : [])) ?? []
+}
+
+/** The services whose clients a director balances now. */
+export function listActiveServices(director: string, { services }: Parts): string[] {
+  return services.flatMap(({ key, branches }) =>
+    branches.some(each => each.director === director && each.isActive) ? key : [],
+  )
+}
+
+/** The servers that do worse than the others of their pool. Undefined if none stands out. */
+export function findOutliers({ outliers }: Pick<Verdict, 'outliers'>): Server[] | undefined {
+  return outliers.length > 0 ? outliers.map(({ server }) => server) : undefined
 }

@@ -1,4 +1,5 @@
 /** Lets each adapter turn the view of a director into trees, and finds the host of each server. */
+
 import { findBalancer } from '../../balancers/balancers.ts'
 import { ipvs } from '../../balancers/ipvs/balancer.ts'
 import { readVirtualServer } from '../../balancers/ipvs/tree.ts'
@@ -11,6 +12,7 @@ import {
   type Tree,
 } from '../../balancers/tree.ts'
 import { isOfLoopback, parseAddress } from '../../core/address.ts'
+import { unique } from '../../core/lists.ts'
 import type { Observed } from '../../core/observed.ts'
 import type { AddressIndex } from '../site/plan/address-index.ts'
 import type { Report, View } from '../wire/answer.ts'
@@ -159,8 +161,7 @@ export function groupByService<Part extends Pick<Pool, 'services'>>(
   parts: readonly Part[],
 ): Map<string, Part[]> {
   const groups = new Map<string, Part[]>()
-  for (const part of parts)
-    for (const key of part.services) groups.getOrInsertComputed(key, () => []).push(part)
+  for (const part of parts) for (const key of part.services) groups.getOrInsert(key, []).push(part)
   return groups
 }
 
@@ -175,8 +176,7 @@ export function listMissingWebsites(
   if (now === undefined || next === undefined || now === next) return []
   const known = new Map<string, Route[]>()
   for (const { names, routes } of next.websites)
-    for (const name of names)
-      known.getOrInsertComputed(name, () => []).push(...routes.filter(({ pool }) => pool))
+    for (const name of names) known.getOrInsert(name, []).push(...routes.filter(({ pool }) => pool))
   const forAnyName = new Set(
     listPoolNames(next.websites.filter(({ names, isDefault }) => names.length === 0 || isDefault)),
   )
@@ -195,7 +195,7 @@ export function listMissingWebsites(
     )
     return lost.map(({ path = '' }) => (there === undefined ? name : name + path))
   })
-  return [...new Set(missing)]
+  return unique(missing)
 }
 
 /** What the manuals of these balancers call their servers. */

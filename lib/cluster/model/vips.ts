@@ -1,3 +1,4 @@
+import { namesOf, unique } from '../../core/lists.ts'
 import type { View } from '../wire/answer.ts'
 import { listSightings, type Sighting } from '../wire/floating.ts'
 import type { Layout } from '../wire/layout.ts'
@@ -31,7 +32,7 @@ export function indexVips(snapshot: Snapshot): Parts['findVip'] {
     return {
       address,
       floating: layout.floating?.find(each => each.address === address),
-      holders: [...new Set([...own.flatMap(({ host, isHeld }) => (isHeld ? host : [])), ...active])],
+      holders: unique([...own.flatMap(({ host, isHeld }) => (isHeld ? host : [])), ...active]),
       instances,
       isCertain,
       hasMaster: new Observation(hasMaster || (isCertain ? false : undefined)),
@@ -72,5 +73,5 @@ export function hasUnseenHolder({ holders, isCertain }: Vip): boolean {
 
 /** The directors that have one of the VIPs. */
 export function listHolders({ directors, vips }: Parts): string[] {
-  return directors.map(({ name }) => name).filter(name => vips.some(({ holders }) => holders.includes(name)))
+  return namesOf(directors).filter(name => vips.some(({ holders }) => holders.includes(name)))
 }

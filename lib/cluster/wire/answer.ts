@@ -19,6 +19,7 @@ import type { Link, TableRow } from '../../simulation/situation.ts'
 import { certificateEnd, chainSchema, limitsSchema } from './certificate.ts'
 import type { KeysOf, TypeOf } from './fields.ts'
 import * as field from './fields.ts'
+import { lenient } from './fields.ts'
 import { observedSchema } from './observed.ts'
 import { programSchema } from './program.ts'
 import { sectionsSchema } from './settings/schema.ts'
@@ -60,15 +61,15 @@ export const problemSchema = z.object({
   /** The sentence as the check prints it. */
   text,
   /** The same with its placeholders, if it has any. */
-  phrase: phrase.optional().catch(undefined),
+  phrase: lenient(phrase),
   /** The actions in one line. */
   hint: text.optional(),
   /** For monitoring hosts before 0.10.0, which do not know `about`: `192.0.2.21`, `192.0.2.10 80`, `FWM 1`. */
   mentions: z.array(name).max(200),
-  about: about.partial().optional().catch(undefined),
+  about: lenient(about.partial()),
   clients: z.enum(['all fail', 'some fail', 'slow', 'nothing yet', 'unknown']).optional().catch('unknown'),
-  values: values.optional().catch(undefined),
-  actions: actions.optional().catch(undefined),
+  values: lenient(values),
+  actions: lenient(actions),
 })
 /** A finding that is not OK. Agents before 0.10.0 send no ProblemData. */
 export type SentProblem = TypeOf<typeof problemSchema>
@@ -84,9 +85,9 @@ export const sentReport = z
     /** Its statements that are not OK. */
     problems: z.array(problemSchema).max(50),
     /** Absent before 0.12.0: older-facts.ts infers it. */
-    observed: observedSchema.optional().catch(undefined),
+    observed: lenient(observedSchema),
     /** The states that its call gives to rules. */
-    states: field.states.optional().catch(undefined),
+    states: lenient(field.states),
     metrics: z.array(
       z.object({
         label: name,
@@ -95,15 +96,15 @@ export const sentReport = z
       }),
     ),
     /** The check could not read the packet filter, but that is excused. This command helps; it is empty if none does. */
-    filterGrant: name.optional().catch(undefined),
+    filterGrant: lenient(name),
     /** Its advice about the shares of connections, and about real servers close to their uthreshold. */
-    shares: z.array(problemSchema).max(3).optional().catch(undefined),
+    shares: lenient(z.array(problemSchema).max(3)),
     /** Its advice about tracked scripts that stop keepalived. */
-    stoppers: z.array(problemSchema).max(3).optional().catch(undefined),
+    stoppers: lenient(z.array(problemSchema).max(3)),
     /** What it could not check. Agents before 0.10.0 do not send this. */
     unchecked: z.array(field.gap).max(100).optional(),
     /** When the first certificate of a service expires, or one of its issuers. */
-    certificateEnd: certificateEnd.optional().catch(undefined),
+    certificateEnd: lenient(certificateEnd),
   })
   // The diagnosis only looks at problems.
   .refine(each => each.state === 'OK' || each.problems.some(one => one.state !== 'OK'))
@@ -185,15 +186,14 @@ const past = z.object({
   /** It has not been MASTER for so long, or for longer if that is not exact. `last` has made it FAULT or has stopped it. */
   idle: z.object({ seconds, isExact: z.boolean(), last: cause.optional() }).optional(),
   /** How it became MASTER. undefined if the log shows another role, and from agents before 0.10.0. */
-  master: z
-    .object({
+  master: lenient(
+    z.object({
       /** On the clock of its host. Unlike an age, this is the same in each run. */
       since: time,
       /** `before the log`: `since` is the beginning of the log. */
       kind: z.enum(['failover', 'start', 'before the log']),
-    })
-    .optional()
-    .catch(undefined),
+    }),
+  ),
 })
 /** What the log of a director shows about an instance. Seconds count back from its check, so they need no clock. */
 export type Past = TypeOf<typeof past>
@@ -207,11 +207,11 @@ const instance = z.object({
   /** Its VIPs have come to this director while its checks ran. */
   isJustTaken: flag,
   /** Absent if keepalived may use another configuration than its files contain. */
-  standing: standing.optional().catch(undefined),
+  standing: lenient(standing),
   /** The addresses from which it may send multicast adverts. */
-  sources: z.array(name).max(20).optional().catch(undefined),
+  sources: lenient(z.array(name).max(20)),
   /** undefined without a log, and from agents before 0.10.0. */
-  past: past.optional().catch(undefined),
+  past: lenient(past),
 })
 export type Instance = TypeOf<typeof instance>
 
@@ -231,7 +231,7 @@ const localService = z
     socket: z.enum(socketStates).catch('unknown'),
   } satisfies KeysOf<Readiness>)
   /** The established ones, on the holder. Absent if they are unknown, and from agents before 0.10.0. */
-  .extend({ connections: z.int().min(0).optional().catch(undefined) })
+  .extend({ connections: lenient(z.int().min(0)) })
 export type LocalService = TypeOf<typeof localService>
 
 const counters = z.object({
@@ -310,45 +310,41 @@ export const sentView = z.object({
   instances: z.array(instance).max(2_000).optional(),
   table: z.array(row).optional(),
   /** undefined without IPVS, and from agents before 0.10.0. */
-  kernel: kernel.optional().catch(undefined),
+  kernel: lenient(kernel),
   /** undefined without the permission for ipvsadm, and from agents before 0.10.0. */
-  counters: z.array(counters).optional().catch(undefined),
+  counters: lenient(z.array(counters)),
   /** According to its list of connections. Idle virtual servers are missing. Absent from agents before 0.12.0. */
   forwarded: serverTrafficSchema,
   /** The addresses of a director that are not VIPs of its keepalived.conf. undefined if they are unknown, or too many. */
-  addresses: names.optional().catch(undefined),
+  addresses: lenient(names),
   /** The MAC addresses of a director, without virtual ones. Older agents do not send them. */
-  macs: z.array(name).max(100).optional().catch(undefined),
+  macs: lenient(z.array(name).max(100)),
   /** undefined for keepalived.service, and from agents before 0.10.0. */
   manager: field.managerSchema,
   /** The VIPs that a director without VRRP has. Absent from agents before 0.12.0. */
-  ownVips: names.optional().catch(undefined),
+  ownVips: lenient(names),
   /** VIPs outside its networks. */
-  routed: names.optional().catch(undefined),
+  routed: lenient(names),
   /** undefined without IPv4 VIPs that have a subnet, and from agents before 0.11.0. */
-  links: z.array(link).max(100).optional().catch(undefined),
+  links: lenient(z.array(link).max(100)),
   /** Its packet filter drops the multicast adverts of some senders. */
-  advertFilter: advertFilter.optional().catch(undefined),
+  advertFilter: lenient(advertFilter),
   /** The instances whose vmac may send IGMP. Absent without a vmac, without the whole packet filter, and from agents before 0.13.0. */
-  igmpSenders: names.optional().catch(undefined),
+  igmpSenders: lenient(names),
   /** Of a director with TUN. Absent from agents before 0.12.0. */
-  tunnels: z.array(sentTunnel).max(100).optional().catch(undefined),
+  tunnels: lenient(z.array(sentTunnel).max(100)),
   /** Of a real server whose check does not know the type of its tunnels. Absent from agents before 0.12.0. */
-  tunnelEnds: tunnelEnds.optional().catch(undefined),
+  tunnelEnds: lenient(tunnelEnds),
   /** Only for lvs_readiness: all networks whose packets this host accepts. Absent if a rule may redirect others. */
-  accepted: z
-    .array(z.object({ address: name, prefix: z.int().min(0).max(128) }))
-    .max(2_000)
-    .optional()
-    .catch(undefined),
+  accepted: lenient(z.array(z.object({ address: name, prefix: z.int().min(0).max(128) })).max(2_000)),
   /** The services that a director serves itself. */
   services: z.array(localService).max(2_000).optional(),
   /** The programs behind them, with their back ends. Absent from agents before 0.11.0. */
-  programs: z.array(programSchema).max(50).optional().catch(undefined),
+  programs: lenient(z.array(programSchema).max(50)),
   /** Of a real server with HAProxy or nginx. Absent from agents before 0.12.0. */
-  served: z.array(servedSchema).max(2_000).optional().catch(undefined),
+  served: lenient(z.array(servedSchema).max(2_000)),
   /** Absent from agents before 0.12.0. */
-  segments: segmentsSchema.optional().catch(undefined),
+  segments: lenient(segmentsSchema),
   /** Those that belong to none of its `programs`. */
   sources: sourcesSchema,
   /** With --since. */

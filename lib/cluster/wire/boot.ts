@@ -5,7 +5,7 @@ import { clean } from '../../core/text.ts'
 import { type Obstacle, reasons } from '../../probe/host/boot/effect.ts'
 import { type Outcome, success } from '../../probe/outcome.ts'
 import { explainExcess, readEnvelope } from './envelope.ts'
-import { flag, gap, type KeysOf, longText, type TypeOf } from './fields.ts'
+import { flag, gap, type KeysOf, lenient, longText, type TypeOf } from './fields.ts'
 
 /** A later agent may add keys and kinds. Any other change needs a new number. */
 export const bootFormat = 1
@@ -59,7 +59,7 @@ const fate = z.object({
   /** What restores it, or would without the obstacle. Usually a file with its line. */
   place: text.optional(),
   // A reason that only a later agent knows must not spoil the fact.
-  obstacle: obstacle.optional().catch(undefined),
+  obstacle: lenient(obstacle),
   /** The position of a gap that may hide what restores it. */
   hiddenBy: z.int().min(0).optional(),
 })
@@ -71,7 +71,7 @@ export type BootFact = TypeOf<typeof fact>
 const answer = z.object({
   facts: z.array(fact).max(mostFacts),
   /** The facts of the kind `filter`. A monitoring host before 0.11.0 would report them as unknown. */
-  filter: z.array(fact).max(mostFacts).optional().catch(undefined),
+  filter: lenient(z.array(fact).max(mostFacts)),
   gaps: z.array(gap).max(100),
   hasSystemd: z.boolean(),
   /** With reload_check_config, every mistake in keepalived.conf prevents the start. `insecure`: it has scripts, but no enable_script_security. */
@@ -84,7 +84,7 @@ export type BootAnswer = TypeOf<typeof answer>
 /** `unknown` counts the facts that this version does not understand. */
 export type HeardBoot = BootAnswer & { readonly unknown: number }
 
-const heard = answer.extend({ facts: z.array(fact.optional().catch(undefined)).max(mostFacts) })
+const heard = answer.extend({ facts: z.array(lenient(fact)).max(mostFacts) })
 
 /** Reads what answerBoot() has written on another host. Returns undefined for anything else. */
 export function readBootAnswer(output: string): Outcome<HeardBoot> | undefined {

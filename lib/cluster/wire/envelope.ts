@@ -11,7 +11,7 @@ import type { MoreAnswers } from './write-answer.ts'
 
 /** The shell of a user of ssh may print something first. */
 export function findLine(output: string): string {
-  const line: string = output.trimEnd().split('\n').at(-1) ?? ''
+  const line: string = lastLine(output)
   return line.slice(Math.max(0, line.indexOf('{"')))
 }
 
@@ -74,4 +74,8 @@ export function splitAnswers(output: string): MoreAnswers {
   } catch {
     return {}
   }
+}
+
+export function lastLine(output: string): string {
+  return output.trimEnd().split('\n').at(-1) ?? ''
 }

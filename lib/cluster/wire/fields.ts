@@ -72,25 +72,25 @@ export const gap = z.object({
 const word = z.string().regex(/^[^\x00-\x1f\x7f]{1,1000}$/)
 
 /** How an agent reaches its keepalived. Without it, or with values of a later agent, hints are for keepalived.service. */
-export const managerSchema = z
-  .object({
-    isContainer: z.literal(true),
-    isCopied: z.literal(true),
-    engine: z.enum(['docker', 'podman', 'cri']),
-    id: word,
-    pod: word,
-    unit: word,
-    pid: z.int().min(2),
-    words: z.array(word).max(10),
-    config: word,
-    folder: word,
-    logNamespace: word,
-    instance: word,
-    unstarted: z.enum(['disabled', 'masked']),
-  } satisfies KeysOf<Manager>)
-  .partial()
-  .optional()
-  .catch(undefined)
+export const managerSchema = lenient(
+  z
+    .object({
+      isContainer: z.literal(true),
+      isCopied: z.literal(true),
+      engine: z.enum(['docker', 'podman', 'cri']),
+      id: word,
+      pod: word,
+      unit: word,
+      pid: z.int().min(2),
+      words: z.array(word).max(10),
+      config: word,
+      folder: word,
+      logNamespace: word,
+      instance: word,
+      unstarted: z.enum(['disabled', 'masked']),
+    } satisfies KeysOf<Manager>)
+    .partial(),
+)
 
 /** Reads what an earlier run has stored as JSON. undefined for a damaged text. */
 export function readStored<Value>(schema: z.ZodType<Value>, stored: string): Value | undefined {
@@ -103,4 +103,9 @@ export function readStored<Value>(schema: z.ZodType<Value>, stored: string): Val
 
 export function readStoredList<Item>(schema: z.ZodType<Item[]>, stored: string): Item[] {
   return readStored(schema, stored) ?? []
+}
+
+/** Makes a key optional, and drops an invalid value instead of refusing the whole document. */
+export function lenient<Schema extends z.ZodType>(schema: Schema): z.ZodCatch<z.ZodOptional<Schema>> {
+  return schema.optional().catch(undefined)
 }

@@ -1,4 +1,5 @@
 /** 0.12.0 kept spells, onsets and outages apart, in its store and in its snapshots. */
+import { uniqueBy } from '../../core/lists.ts'
 import type { Snapshot } from './look.ts'
 import type { SettingsPast } from './settings/schema.ts'
 import { identifySighting, measureSince } from './sighting-times.ts'
@@ -25,10 +26,11 @@ export function addOlderKeys(snapshot: Snapshot, current: readonly Sighting[]): 
   if (sightings === undefined || hasNoStore) return snapshot
   const spells = current.filter(({ kind }) => spellKinds.includes(kind))
   const earlier = sightings.list.filter(each => each.kind === 'outage' && ended - each.last < maxOutageAgeMs)
-  const latest = new Map(
-    earlier.sort((one, other) => one.last - other.last).map(each => [identifySighting(each), each]),
+  const latest = uniqueBy(
+    earlier.sort((one, other) => one.last - other.last),
+    identifySighting,
   )
-  const outages = [...latest.values()].map(({ subject: service, pool, isOfPage, last }) => ({
+  const outages = latest.map(({ subject: service, pool, isOfPage, last }) => ({
     service,
     pool,
     isOfPage,

@@ -1,13 +1,14 @@
 /** Agents before 0.12.0 send one word and a sentence for each server. Only this file infers its observations from them. */
+
 import { type Defect, defectKinds, describeDefect } from '../../balancers/defect.ts'
 import { markBackups, type Pool, type Server, type Tree } from '../../balancers/tree.ts'
-import type { Report } from './answer.ts'
+import type { Report, View } from './answer.ts'
 import type { SentProgram } from './program.ts'
 
 type SentPool = SentProgram['pools'][number]
 
 /** @param reports those of its director */
-export function readTree({ name, pools, websites }: SentProgram, reports: readonly Report[]): Tree {
+export function readTree({ name, pools, websites }: SentProgram, reports: readonly Report[] = []): Tree {
   // Such an agent calls a server up if it accepts a connection.
   const isBlind: boolean = reports.some(({ unchecked = [] }) =>
     unchecked.some(({ subject }) => subject === `the health checks of ${name}`),
@@ -88,4 +89,14 @@ function readDefect(reason: string): Defect {
     .map(kind => ({ kind, code, detail }))
     .find(each => describeDefect(each) === reason)
   return known ?? { kind: 'no connection', detail: reason }
+}
+
+/** The programs that serve clients on these hosts. */
+export function listPrograms(views: readonly View[]): SentProgram[] {
+  return views.flatMap(({ programs = [] }) => programs)
+}
+
+/** The pools of all these programs. */
+export function listPools(views: readonly View[]): Pool[] {
+  return listPrograms(views).flatMap(each => readTree(each).pools)
 }

@@ -17,7 +17,7 @@ import {
   webProtocols,
 } from '../../balancers/tree.ts'
 import { limits } from '../../core/limits.ts'
-import { amount, flag, type KeysOf, name, names, seconds, type TypeOf } from './fields.ts'
+import { amount, flag, type KeysOf, lenient, name, names, seconds, type TypeOf } from './fields.ts'
 import { replicationSchema } from './replication.ts'
 import { sourcesSchema, trafficSchema } from './traffic.ts'
 
@@ -43,10 +43,10 @@ const server = z.object({
   state: z.enum(serverStates).catch('unknown'),
   reason: name.optional(),
   inUse: seen,
-  whyUnused: z.enum(unusedReasons).optional().catch(undefined),
+  whyUnused: lenient(z.enum(unusedReasons)),
   alive: seen,
   defect: defect.optional(),
-  contrast: contrast.optional().catch(undefined),
+  contrast: lenient(contrast),
   role: z.enum(roles).optional().catch('unknown'),
   seconds: seconds.optional(),
   weight: amount.optional(),
@@ -108,13 +108,11 @@ const wholeProgram = z
     namePatterns: z.array(name).max(100).optional(),
     isEdited: flag,
     sources: sourcesSchema,
-    load: z.object({ id: amount, seconds }).optional().catch(undefined),
+    load: lenient(z.object({ id: amount, seconds })),
     error: z.object({ text: name, seconds, pools: names.optional() }).optional(),
-    certificateFiles: z
-      .array(z.object({ path: name, isChanged: z.boolean() }))
-      .max(maxCertificateFiles)
-      .optional()
-      .catch(undefined),
+    certificateFiles: lenient(
+      z.array(z.object({ path: name, isChanged: z.boolean() })).max(maxCertificateFiles),
+    ),
   } satisfies KeysOf<OwnProgram>)
   .extend({
     pools: z.array(pool).max(limits.backEnds),

@@ -6,9 +6,9 @@ import {
   replicationReasons,
   replicationStates,
 } from '../../core/replication.ts'
-import { amount, flag, type KeysOf, name, port, seconds, type TypeOf } from './fields.ts'
+import { amount, flag, type KeysOf, lenient, name, port, seconds, type TypeOf } from './fields.ts'
 
-const reason = z.enum(replicationReasons).optional().catch(undefined)
+const reason = lenient(z.enum(replicationReasons))
 
 export const replicationSchema = z.object({
   state: z.enum(replicationStates).catch('unknown'),

@@ -3,6 +3,7 @@
 import * as z from 'zod'
 import { fix, type Hint } from '../../core/action.ts'
 import { formatCount, formatSize } from '../../core/limits.ts'
+import { namesOf, sumOf } from '../../core/lists.ts'
 import { renderFacts } from '../../core/render.ts'
 import { clean, plural, quote, shorten } from '../../core/text.ts'
 import { describeExcess, list } from '../../parsers/schema.ts'
@@ -70,12 +71,12 @@ function adapt(schema: z.core.$ZodType): z.ZodType {
 const look = (adapt(lookSchema) as z.ZodType<Snapshot>).superRefine(
   ({ layout, views, sources = [], origins = [] }, context) => {
     const lists: readonly [path: string, names: readonly string[], longest?: number][] = [
-      ['layout.directors', layout.directors.map(({ name }) => name), most.directors],
-      ['layout.realServers', layout.realServers.map(({ name }) => name)],
+      ['layout.directors', namesOf(layout.directors), most.directors],
+      ['layout.realServers', namesOf(layout.realServers)],
       ['layout.vips', layout.vips],
       ['layout.services', layout.services.map(({ key }) => key)],
       ['views', views.map(({ host }) => host)],
-      ['sources', sources.map(({ name }) => name), most.directors],
+      ['sources', namesOf(sources), most.directors],
       ['origins', origins.map(({ host }) => host), most.directors],
     ]
     for (const [path, names, longest = Infinity] of lists) {
@@ -97,13 +98,14 @@ const content = z.object({
 })
 
 const saveAgain: Hint = [fix('Save it again', 'lvs-checks status --save FILE')]
+const saveOne: Hint = [fix('Save one cluster at a time, with --site')]
 
 function refuse(text: string, hint: Hint = saveAgain): Failure {
   return failure('malformed', text, hint)
 }
 
 function refuseSize(limit: string): Failure {
-  return refuse(`it is larger than the limit of ${limit}`, [fix('Save one cluster at a time, with --site')])
+  return refuse(`it is larger than the limit of ${limit}`, saveOne)
 }
 
 /** Reads what writeSavedLook() has written. The text of a failure follows the name of the file: `it is empty`. */
@@ -123,7 +125,7 @@ export function readSavedLook(file: string): Outcome<SavedLook> {
   if (data !== undefined && path === undefined)
     return limitWork(isOlder(sent.version) ? admitOlder(data) : data)
   const excess: string | undefined = describeExcess(error)
-  if (excess !== undefined) return refuse(excess, [fix('Save one cluster at a time, with --site')])
+  if (excess !== undefined) return refuse(excess, saveOne)
   const place = (path ?? []).map(key => (typeof key === 'number' ? `[${key}]` : `.${String(key)}`)).join('')
   const reason =
     error?.issues[0]?.message
@@ -134,26 +136,25 @@ export function readSavedLook(file: string): Outcome<SavedLook> {
 }
 
 function limitWork(saved: SavedLook): Outcome<SavedLook> {
-  const sum = <Item>(items: readonly Item[], count: (item: Item) => number): number =>
-    items.reduce((all, each) => all + count(each), 0)
   const looks = [saved.look, ...(saved.others ?? [])]
-  const parts = sum(
+  const parts = sumOf(
     looks,
     ({ layout: { directors, realServers, vips, services } }) =>
       directors.length *
-      (realServers.length + vips.length + sum(services, ({ servers }) => 1 + servers.length)),
+      (realServers.length + vips.length + sumOf(services, ({ servers }) => 1 + servers.length)),
   )
   const countTracked = ({ model }: Source): number =>
     new Set(
       model.instances.flatMap(({ candidate }) => candidate?.conduct?.watches ?? []).map(({ name }) => name),
     ).size
-  const trackers = sum(
+  const trackers = sumOf(
     looks,
-    ({ sources = [] }) => sum(sources, countTracked) * sum(sources, ({ model }) => model.instances.length),
+    ({ sources = [] }) =>
+      sumOf(sources, countTracked) * sumOf(sources, ({ model }) => model.instances.length),
   )
-  const problems = sum(
+  const problems = sumOf(
     looks,
-    ({ layout, reports }) => layout.realServers.length * sum(reports, each => each.problems.length),
+    ({ layout, reports }) => layout.realServers.length * sumOf(reports, each => each.problems.length),
   )
   if (parts > mostPairs.parts)
     return refuseSize(`${formatCount(mostPairs.parts)} pairs of a director and a part`)

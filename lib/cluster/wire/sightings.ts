@@ -4,7 +4,7 @@ import * as z from 'zod'
 import { trafficSources } from '../../balancers/traffic/traffic.ts'
 import { limits } from '../../core/limits.ts'
 import { failoversSchema } from './failovers.ts'
-import { amount, flag, name, names, type TypeOf, time } from './fields.ts'
+import { amount, flag, lenient, name, names, type TypeOf, time } from './fields.ts'
 import { windowSchema } from './traffic.ts'
 
 const kinds = [
@@ -58,7 +58,7 @@ export const sightingSchema = z.object({
   /** Of a source: the services whose harm it has shown in its last run. */
   alarms: names.optional(),
   needsRequests: flag,
-  alarm: alarmSchema.optional().catch(undefined),
+  alarm: lenient(alarmSchema),
 })
 /** A Sighting stands for runs in a row that have seen the same thing. */
 export type Sighting = TypeOf<typeof sightingSchema>
@@ -75,7 +75,7 @@ export const sightingsSchema = z.object({
   /** The run that has saved them. */
   run: z.object({ began: time, ended: time, active: names }).optional(),
   list: z.array(sightingSchema).max(kinds.length * limits.sightings),
-  failovers: failoversSchema.optional().catch(undefined),
+  failovers: lenient(failoversSchema),
   terms: termsSchema.optional(),
 })
 export type Sightings = TypeOf<typeof sightingsSchema>

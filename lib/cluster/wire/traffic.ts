@@ -16,7 +16,18 @@ import {
   type Usual,
   type Visitors,
 } from '../../balancers/traffic/traffic.ts'
-import { actions, amount, flag, type KeysOf, longText, name, names, seconds, type TypeOf } from './fields.ts'
+import {
+  actions,
+  amount,
+  flag,
+  type KeysOf,
+  lenient,
+  longText,
+  name,
+  names,
+  seconds,
+  type TypeOf,
+} from './fields.ts'
 
 const share = amount.max(1)
 
@@ -77,6 +88,8 @@ const traffic = z.object({
   oneIn: amount.min(1).optional(),
 } satisfies KeysOf<Traffic>)
 
+const trafficList = z.array(traffic).max(10)
+
 const sourceReport = z.object({
   name: longText,
   isReadable: z.boolean(),
@@ -88,22 +101,22 @@ const sourceReport = z.object({
 } satisfies KeysOf<SourceReport>)
 
 /** Agents up to 0.12.0 send none. */
-export const sourcesSchema = z.array(sourceReport).max(maxSources).optional().catch(undefined)
+export const sourcesSchema = lenient(z.array(sourceReport).max(maxSources))
 
 /** One for each source. */
-export const trafficSchema = z.array(traffic).max(10).optional().catch(undefined)
+export const trafficSchema = lenient(trafficList)
 
 const ofServer = z.object({
   service: name,
   server: name,
-  traffic: z.array(traffic).max(10),
+  traffic: trafficList,
 } satisfies KeysOf<ServerTraffic>)
 
 /** Of the real servers of IPVS. */
-export const serverTrafficSchema = z.array(ofServer).max(20_000).optional().catch(undefined)
+export const serverTrafficSchema = lenient(z.array(ofServer).max(20_000))
 
 /** What the proxy of a real server has recorded. A key is `192.0.2.10:80`, or with NAT only the port of the real server. */
-export const servedSchema = z.object({ keys: names, traffic: z.array(traffic).max(10) })
+export const servedSchema = z.object({ keys: names, traffic: trafficList })
 export type Served = TypeOf<typeof servedSchema>
 
 /** The TCP segments of a host. It only asks the witnesses if it has resent many. */

@@ -1,5 +1,6 @@
 /** What the answer of a website means. The look repeats the bad ones, and the model reports them. */
 
+import { orderBy } from '../../core/lists.ts'
 import type { Visit, WebsiteAnswer } from './websites.ts'
 
 const dayMs: number = 86_400_000
@@ -46,9 +47,7 @@ export function ratePage({ kind, answer }: Visit): 'good' | 'bad' | 'unproven' |
 /** Returns the search for the certificate that the VIP shows for the website of a visit. */
 export function indexCertificates(visits: readonly Visit[]): (visit: Visit) => WebsiteAnswer['certificate'] {
   const atVip: Visit[] = visits.filter(({ standby, answer }) => standby === undefined && answer?.certificate)
-  const oldestFirst: Visit[] = atVip.toSorted(
-    (one, other) => (one.answer?.time ?? 0) - (other.answer?.time ?? 0),
-  )
+  const oldestFirst: Visit[] = atVip.toSorted(orderBy(({ answer }) => answer?.time ?? 0))
   const found = new Map(oldestFirst.map(each => [`${each.service} ${each.name}`, each.answer?.certificate]))
   return ({ service, name }) => found.get(`${service} ${name}`)
 }

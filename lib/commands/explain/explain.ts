@@ -1,3 +1,4 @@
+import { namesOf } from '../../core/lists.ts'
 import { advise } from '../../core/nearest.ts'
 import { findRuleId } from '../../core/rule.ts'
 import { exitCodes } from '../../core/state.ts'
@@ -80,7 +81,7 @@ function listRules({ name, summary, rules }: Check): string {
 }
 
 function refuseCheck(word: string, checks: readonly Check[]): Result {
-  const names = checks.map(({ name }) => name)
+  const names = namesOf(checks)
   const advice = advise(word, names, 'lvs-checks explain lists them')
   return reportUnknown(`unknown check ${quote(word)}, ${advice}`)
 }

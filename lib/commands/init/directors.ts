@@ -24,7 +24,7 @@ export function refuseSilent({ site, sources, silentPeers }: FoundCluster, probe
   const copy = sources.find(each => each.copy !== undefined)?.copy
   if (copy !== undefined)
     throw new Refusal(`${quotePath(copy.path)} is a file, expected the host name of a director`)
-  const silent = nameDirectors(sources, new Set()).filter(({ silence }) => silence !== undefined)
+  const silent = nameDirectors(sources).filter(({ silence }) => silence !== undefined)
   const silence = silent[0]?.silence
   if (silence !== undefined) {
     const names: string[] = silent.flatMap(each => (each.silence?.text === silence.text ? each.name : []))
@@ -39,7 +39,7 @@ export function refuseSilent({ site, sources, silentPeers }: FoundCluster, probe
     const subject: string = withVerb(names, 'does not describe itself', 'do not describe themselves')
     throw new Refusal(`${subject} by ${nameTransport(site)}: ${silence.text}`, hint)
   }
-  const doubtful = nameDirectors(sources, new Set()).find(
+  const doubtful = nameDirectors(sources).find(
     ({ given, description }) => given.keepalived === false && description?.withoutKeepalived !== 'no trace',
   )
   if (doubtful !== undefined)
@@ -47,7 +47,7 @@ export function refuseSilent({ site, sources, silentPeers }: FoundCluster, probe
       fix('Remove --no-keepalived'),
       orElse(fix('Remove what is left of keepalived there')),
     ])
-  const [peer] = nameDirectors(silentPeers, new Set())
+  const [peer] = nameDirectors(silentPeers)
   if (peer !== undefined)
     throw new Refusal(`the unicast peer ${peer.address} does not describe itself: ${peer.silence?.text}`, [
       fix('Name every director on the command line'),
@@ -66,7 +66,7 @@ function adviseSetup(silence: string, probes: Probes): Hint | undefined {
 
 /** The directors with the names and the addresses that the monitoring will use. */
 export function identifyDirectors({ sources }: FoundCluster, context: Context): Promise<Director[]> {
-  const directors: Director[] = nameDirectors(sources, new Set())
+  const directors: Director[] = nameDirectors(sources)
   const soon: Deadline = withinSeconds(5, context.deadline)
   return Promise.all(
     directors.map(async each => {
@@ -100,7 +100,7 @@ export async function keepLogin(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Site['ssh']> {
-  const asked: Director[] = nameDirectors(sources, new Set())
+  const asked: Director[] = nameDirectors(sources)
   const at: number = directors.findIndex(({ address }, index) => address !== asked[index]?.address)
   if (at < 0 || site.transport !== 'ssh') return site.ssh
   const [alias, bare] = await Promise.all(

@@ -1,5 +1,5 @@
 import { renderSections } from '../../runtime/cli/help.ts'
-import { version } from '../../runtime/version.ts'
+import { renderUsage } from '../help/usage.ts'
 import { initOptions } from './options.ts'
 
 const examples: Readonly<Record<string, string>> = {
@@ -10,14 +10,10 @@ const examples: Readonly<Record<string, string>> = {
 }
 
 export function initHelp(): string {
-  return `${[
-    `lvs-checks init ${version} - Ask the directors, and write the site file of their cluster`,
-    '',
-    'Usage',
-    ...Object.entries(examples).flatMap(([command, about]) => [`  ${command}`, `      ${about}`]),
+  return renderUsage('init', 'Ask the directors, and write the site file of their cluster', examples, [
     ...renderSections(initOptions, ''),
     '',
     'Every step:     lvs-checks docs guide',
     'What it writes: lvs-checks docs init',
-  ].join('\n')}\n`
+  ])
 }

@@ -2,6 +2,7 @@ import { basename, dirname, join } from 'node:path'
 import type { Context, Loaders } from '../../cluster/agent/run-check.ts'
 import { findCluster } from '../../cluster/look/find-cluster.ts'
 import type { Surveying } from '../../cluster/look/survey.ts'
+import { validateClusterName } from '../../cluster/site/file/read-cluster.ts'
 import { readSite } from '../../cluster/site/file/read-site.ts'
 import { clusterName, emptySite, type Site } from '../../cluster/site/file/site.ts'
 import { clusterOptions } from '../../cluster/site/options/options.ts'
@@ -105,8 +106,7 @@ export async function examineCluster(
 }
 
 function chooseName({ cluster, out = '' }: InitOptions): string {
-  if (cluster !== undefined && !clusterName.test(cluster))
-    throw new Refusal(`--cluster: ${quote(cluster)} is not a name of at most 40 letters, digits, _ and -`)
+  validateClusterName(cluster)
   const ofFile: string = basename(out).replace(/\.ya?ml$/, '')
   return cluster ?? (clusterName.test(ofFile) ? ofFile : emptySite.cluster)
 }

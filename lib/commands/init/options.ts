@@ -1,7 +1,7 @@
-import { directorsOptions } from '../../cluster/site/options/directors-options.ts'
+import { commandTimeout, directorsOptions, helpOption } from '../../cluster/site/options/directors-options.ts'
 import { commonOptions } from '../../runtime/cli/common.ts'
-import { flag, many, single, type Values, withDefault } from '../../runtime/cli/option.ts'
-import { file, seconds, text } from '../../runtime/cli/option-types.ts'
+import { flag, many, single, type Values } from '../../runtime/cli/option.ts'
+import { file, text } from '../../runtime/cli/option-types.ts'
 
 export const initOptions = {
   director: many(text('HOST', 'lvs1'), {
@@ -29,14 +29,10 @@ export const initOptions = {
     section: 'Output',
   }),
   replace: flag({ help: 'Replace the file if it exists.', section: 'Output' }),
-  timeout: withDefault(seconds(0.1, 3600), '120', {
-    short: 't',
-    help: 'Stop after this time, in seconds.',
-    section: 'Common',
-  }),
+  timeout: commandTimeout,
   'use-ipv4': commonOptions['use-ipv4'],
   'use-ipv6': commonOptions['use-ipv6'],
-  help: flag({ short: 'h', help: 'Print this help.', section: 'Common' }),
+  help: helpOption,
 } as const
 
 export type InitOptions = Values<typeof initOptions>

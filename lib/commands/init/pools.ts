@@ -37,7 +37,7 @@ export async function askForTrees(
   const programs = answers.every(({ ok }) => ok)
     ? answers.flatMap(each => (each.ok && each.value.view?.programs) || [])
     : []
-  return programs.map(each => readTree(each, []))
+  return programs.map(each => readTree(each))
 }
 
 /** The services whose requests a proxy does not read, but passes on to working back ends: `192.0.2.10:443`. */

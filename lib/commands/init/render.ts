@@ -1,5 +1,6 @@
 import { dirname, resolve } from 'node:path'
-import { stringify } from 'yaml'
+import { flow } from '../../cluster/site/plan/advice.ts'
+import { namesOf } from '../../core/lists.ts'
 import { renderLine } from '../../core/render.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { clean, count, joinWords } from '../../core/text.ts'
@@ -76,10 +77,6 @@ function renderSection(name: string, entries: readonly SiteEntry<unknown>[]): st
   return [`${name}:`, ...lines]
 }
 
-function flow(value: unknown): string {
-  return stringify(value, { collectionStyle: 'flow', lineWidth: 0 }).trim()
-}
-
 /** Where the file is, and how the user goes on. */
 interface Written {
   readonly path: string
@@ -118,7 +115,7 @@ export function renderReport(draft: Draft, written: Written): string {
 
 function listFound({ directors, vips, realServers, services }: Draft): [noun: string, names: string[]][] {
   return [
-    ['director', directors.map(({ name }) => name)],
+    ['director', namesOf(directors)],
     ['VIP', vips.map(({ key }) => key)],
     ['real server', realServers.map(({ key }) => key)],
     [

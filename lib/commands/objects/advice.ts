@@ -1,6 +1,6 @@
-import { stringify } from 'yaml'
 import type { Copy, DirectorSource } from '../../cluster/site/file/directors.ts'
 import type { Site } from '../../cluster/site/file/site.ts'
+import { flow } from '../../cluster/site/plan/advice.ts'
 import { listAgentUsers } from '../../cluster/site/plan/agent-system.ts'
 import type { Advice, Plan } from '../../cluster/site/plan/plan.ts'
 import { parseAddress } from '../../core/address.ts'
@@ -118,7 +118,7 @@ async function adviseAddresses(
   if (found.every(({ ok }) => ok)) return []
   const lines = directors.map(({ name, address }, at) => {
     const value = { ...sources[at]?.given, name, address: found[at]?.ok ? address : 'ADDRESS' }
-    return `- ${stringify(value, { collectionStyle: 'flow', lineWidth: 0 }).trim()}`
+    return `- ${flow(value)}`
   })
   return [
     {

@@ -1,6 +1,6 @@
 import { type Family, systems, writeFor } from '../../core/systems.ts'
 import { columns, renderSections } from '../../runtime/cli/help.ts'
-import { version } from '../../runtime/version.ts'
+import { renderUsage } from '../help/usage.ts'
 import { formatSummaries, objectsOptions } from './options.ts'
 
 /** The objects are for this host, but the files of NRPE are for other hosts. */
@@ -20,18 +20,19 @@ function listExamples(family: Family | undefined): Record<string, string> {
 }
 
 export function objectsHelp(family: Family | undefined): string {
-  return `${[
-    `lvs-checks objects ${version} - Monitor a whole cluster: make hosts and services from keepalived.conf`,
-    '',
-    'Usage',
-    ...Object.entries(listExamples(family)).flatMap(([command, about]) => [`  ${command}`, `      ${about}`]),
-    '',
-    'Formats',
-    ...Object.entries(formatSummaries).flatMap(([name, about]) => columns(`  ${name}`, about)),
-    ...renderSections(objectsOptions, ''),
-    '',
-    'Every step:                lvs-checks docs guide',
-    'An example of a site file: lvs-checks docs site-file',
-    'Metrics and alerts:        lvs-checks docs prometheus',
-  ].join('\n')}\n`
+  return renderUsage(
+    'objects',
+    'Monitor a whole cluster: make hosts and services from keepalived.conf',
+    listExamples(family),
+    [
+      '',
+      'Formats',
+      ...Object.entries(formatSummaries).flatMap(([name, about]) => columns(`  ${name}`, about)),
+      ...renderSections(objectsOptions, ''),
+      '',
+      'Every step:                lvs-checks docs guide',
+      'An example of a site file: lvs-checks docs site-file',
+      'Metrics and alerts:        lvs-checks docs prometheus',
+    ],
+  )
 }

@@ -7,14 +7,14 @@ import type { Site } from '../../cluster/site/file/site.ts'
 import { siteFolder } from '../../cluster/site/file/site-folder.ts'
 import { type Call, writeOption } from '../../cluster/site/options/call.ts'
 import { monitoringSystems } from '../../cluster/site/options/monitored.ts'
-import { Refusal } from '../../cluster/site/options/refusal.ts'
+import { Refusal, refuseWithoutDirector } from '../../cluster/site/options/refusal.ts'
 import { expandWords, siteEnding } from '../../cluster/site/options/typed-words.ts'
 import type { Plan } from '../../cluster/site/plan/plan.ts'
 import { fix, look } from '../../core/action.ts'
 import { type Finding, state } from '../../core/finding.ts'
 import { advise } from '../../core/nearest.ts'
 import { renderText } from '../../core/render.ts'
-import { quoteWord } from '../../core/shell-word.ts'
+import { quoteWords } from '../../core/shell-word.ts'
 import { exitCodes } from '../../core/state.ts'
 import { quote } from '../../core/text.ts'
 import type { Deadline } from '../../probe/deadline.ts'
@@ -107,10 +107,7 @@ async function makeMetricsFiles(
   const { site, named } = await readCluster(options, program.probes, deadline)
   const { cluster } = refuseSkipped(site)
   const isRules = format === 'prometheus'
-  if (isRules && named.length === 0)
-    throw new Refusal('no director is given', [
-      fix('Name each director, on the command line or in the site file'),
-    ])
+  if (isRules && named.length === 0) throw refuseWithoutDirector()
   const files = isRules
     ? renderPrometheusFiles(site, findFiles(options, named), options['textfile-folder'])
     : renderGrafanaFiles(site)
@@ -207,7 +204,7 @@ function writeCommand(format: Format, options: ObjectsOptions, sources: readonly
   const words = Object.entries(all).flatMap(([name, value]) =>
     writeOption(name, objectsOptions[name as keyof ObjectsOptions], value),
   )
-  return ['lvs-checks', 'objects', format, ...words].map(quoteWord).join(' ')
+  return quoteWords(['lvs-checks', 'objects', format, ...words])
 }
 
 function show(finding: Finding, { colour }: ObjectsSurroundings): Result {
@@ -231,6 +228,6 @@ async function refuseFaulty(
   const [line = ''] = stdout.split(/ \||\n/, 1)
   throw new Refusal(line.replace(/^[A-Z ]+ - /, ''), [
     fix('Correct it, or use --anyway'),
-    look('All problems', `lvs-checks ${words.map(quoteWord).join(' ')} -v`),
+    look('All problems', `lvs-checks ${quoteWords(words)} -v`),
   ])
 }

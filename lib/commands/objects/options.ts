@@ -1,6 +1,6 @@
-import { directorsOptions } from '../../cluster/site/options/directors-options.ts'
-import { flag, type Kind, single, type Values, withDefault } from '../../runtime/cli/option.ts'
-import { file, seconds } from '../../runtime/cli/option-types.ts'
+import { commandTimeout, directorsOptions, helpOption } from '../../cluster/site/options/directors-options.ts'
+import { flag, type Kind, single, type Values } from '../../runtime/cli/option.ts'
+import { file } from '../../runtime/cli/option-types.ts'
 import { type Format, usualTextfileFolder } from './files.ts'
 
 /** A unit of systemd contains it in several places, each with its own rules for quotes. */
@@ -53,12 +53,8 @@ export const objectsOptions = {
     section: 'Output',
     since: '0.10.0',
   }),
-  timeout: withDefault(seconds(0.1, 3600), '120', {
-    short: 't',
-    help: 'Stop after this time, in seconds.',
-    section: 'Common',
-  }),
-  help: flag({ short: 'h', help: 'Print this help.', section: 'Common' }),
+  timeout: commandTimeout,
+  help: helpOption,
 } as const
 
 export type ObjectsOptions = Values<typeof objectsOptions>

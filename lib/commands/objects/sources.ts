@@ -40,7 +40,7 @@ export async function findSources(
     { probes, deadline },
     { isOffline: options.offline, trustsMonitoring: format === 'nagios' || format === 'icinga2' },
   )
-  const directors = nameDirectors([...sources, ...silentPeers], new Set())
+  const directors = nameDirectors([...sources, ...silentPeers])
   // An earlier answer cannot show that the files are up to date.
   const isBlind = options.check && !hasCopies && sources.every(({ silence }) => silence !== undefined)
   const unknown = directors.find(({ copy, description }) => !copy && (isBlind || !description))

@@ -2,6 +2,7 @@
 
 import type { Site } from '../../cluster/site/file/site.ts'
 import type { Plan } from '../../cluster/site/plan/plan.ts'
+import { namesOf } from '../../core/lists.ts'
 import type { Format } from './files.ts'
 import type { Earlier } from './publish/earlier.ts'
 
@@ -40,7 +41,7 @@ function findSudoTransport({ nrpe }: Site, { sudoUsers }: Earlier): Earlier['tra
 
 /** 0.2.0 read the name `01` as a number. */
 export function describeRespelledHosts({ hosts }: Plan, earlier: Pick<Earlier, 'hosts'>): string[] {
-  const names = new Set(hosts.map(({ name }) => name))
+  const names = new Set(namesOf(hosts))
   return [...names]
     .filter(name => !names.has(`${Number(name)}`) && earlier.hosts.has(`${Number(name)}`))
     .map(

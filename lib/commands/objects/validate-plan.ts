@@ -1,6 +1,7 @@
 import type { Site } from '../../cluster/site/file/site.ts'
 import { type Call, type Checks, checkOf, modeOf, optionWordsOf } from '../../cluster/site/options/call.ts'
 import { Refusal } from '../../cluster/site/options/refusal.ts'
+import { listAgentHosts } from '../../cluster/site/plan/agent-system.ts'
 import type { Plan } from '../../cluster/site/plan/plan.ts'
 import { advise } from '../../core/nearest.ts'
 import { quote } from '../../core/text.ts'
@@ -18,7 +19,7 @@ export function validatePlan(
 ): void {
   const [mismatch] = plan.mismatches
   if (mismatch !== undefined) throw mismatch.refusal
-  const agents: readonly string[] = plan.hosts.flatMap(({ kind, name }) => (kind === 'VIP' ? [] : name))
+  const agents: readonly string[] = listAgentHosts(plan)
   for (const [setting, byHost = {}] of Object.entries({
     systems,
     'ssh.ports': ssh.ports,

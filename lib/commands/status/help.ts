@@ -1,6 +1,6 @@
 import { statusOptions } from '../../cluster/site/options/options.ts'
 import { renderSections } from '../../runtime/cli/help.ts'
-import { version } from '../../runtime/version.ts'
+import { renderUsage } from '../help/usage.ts'
 
 const examples = {
   'lvs-checks status lvs1 lvs2 --ssh': 'A whole cluster, by the names of its directors.',
@@ -18,13 +18,9 @@ const examples = {
 }
 
 export function statusHelp(): string {
-  return `${[
-    `lvs-checks status ${version} - What is wrong with this cluster, and how to fix it`,
-    '',
-    'Usage',
-    ...Object.entries(examples).flatMap(([command, about]) => [`  ${command}`, `      ${about}`]),
+  return renderUsage('status', 'What is wrong with this cluster, and how to fix it', examples, [
     ...renderSections(statusOptions, ''),
     '',
     'The exit code is that of a check. How to read the output: lvs-checks docs status',
-  ].join('\n')}\n`
+  ])
 }

@@ -1,4 +1,5 @@
 import type { Progress } from '../../cluster/agent/run-check.ts'
+import { namesOf } from '../../core/lists.ts'
 import { clean } from '../../core/text.ts'
 
 /** The part of a terminal that the line needs. */
@@ -28,7 +29,7 @@ export async function withProgress<Result>(
     shown = line
   }
   const timer = setInterval(() => {
-    const names = new Set([...waiting].map(({ name }) => name))
+    const names = new Set(namesOf([...waiting]))
     // A line that wraps cannot be erased.
     show(describeWaiting([...names], Math.floor((Date.now() - began) / 1000), (terminal.columns || 80) - 1))
   }, interval)

@@ -94,7 +94,7 @@ export async function runChecks(cluster: Cluster): Promise<Snapshot> {
   const checkHost = ({ name, address, call: own, local: proxy }: PlanHost): (MadeUpCheck | Report)[] => {
     const host = nameOf(address)
     const planned = plan.services.filter(each => each.host === name && each.name !== 'Ping')
-    const services = cluster.isOneCall ? joinCalls(planned, cluster) : planned
+    const services = cluster.isOneCall ? quoteWordss(planned, cluster) : planned
     const calls = [
       { call: own, command: undefined },
       ...services,
@@ -170,7 +170,7 @@ function askDirectly(cluster: Cluster, director: Machine): DirectAnswer[] {
 }
 
 /** Only the first VIP of an application keeps its call of check_lvs_realserver, which then has all VIPs. */
-function joinCalls(services: readonly PlanService[], cluster: Cluster): PlanService[] {
+function quoteWordss(services: readonly PlanService[], cluster: Cluster): PlanService[] {
   return services.flatMap(({ call, ...service }) => {
     if (call?.check !== 'check_lvs_realserver' || call.options.method === 'NAT') return { ...service, call }
     const vip = findApplication(cluster, String(call.options.vip))?.vips ?? []

@@ -1,6 +1,7 @@
 /** Sends the requests that are due, and keeps all answers for the next look. So its cost hardly depends on the number of websites. */
 
 import { limits } from '../../../core/limits.ts'
+import { orderBy } from '../../../core/lists.ts'
 import { runInTurns } from '../../../probe/concurrency.ts'
 import type { Gathered } from '../../agent/run-check.ts'
 import { isService } from '../../site/options/options.ts'
@@ -88,7 +89,7 @@ async function sendDue(
   const due: PlannedVisit[] = all
     .filter(each => isBad(each) || isDue(each.visit, now, isService(asking.options)))
     .flatMap(each => spareRefused(each, now))
-    .toSorted((one, other) => (one.visit.answer?.time ?? 0) - (other.visit.answer?.time ?? 0))
+    .toSorted(orderBy(({ visit }) => visit.answer?.time ?? 0))
   const byPort = Map.groupBy(due, ({ address, visit }) => `${address} ${visit.port}`)
   const size: number = Math.min(budget.ofPort, Math.ceil(budget.ofAll / byPort.size))
   const unreached = new Map<string, Unreached>()

@@ -1,7 +1,9 @@
 /** Decides which requests show whether each website works. Names and paths come from the files of a director, so they are hostile. */
 
 import { matchesName, type Page } from '../../../balancers/tree.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
 import { limits } from '../../../core/limits.ts'
+import { unique, uniqueBy } from '../../../core/lists.ts'
 import { toSiteKey } from '../../site/file/service-key.ts'
 import type { Site, SiteWebsite } from '../../site/file/site.ts'
 import { identifyVisit } from '../../wire/website-answers.ts'
@@ -84,8 +86,8 @@ export function planVisits(all: readonly WebPort[], site: Site): PlannedVisits {
   return {
     planned: planned.slice(0, limits.visits),
     missing: dropRepeated(missing.flatMap(planPages)),
-    ofServices: [...new Set(ports.flatMap(({ usual }) => usual?.name ?? []))],
-    skipped: [...new Map(skipped.map(each => [each.name, each])).values()].slice(0, limits.visits),
+    ofServices: unique(ports.flatMap(({ usual }) => usual?.name ?? [])),
+    skipped: uniqueBy(skipped, ({ name }) => name).slice(0, limits.visits),
     unreached: [...withTls].flatMap(({ service, standbys }) =>
       standbys.flatMap(({ name, obstacle }) =>
         obstacle === undefined ? [] : { service, standby: name, reason: obstacle },
@@ -219,7 +221,5 @@ function makeVisit(
 
 /** The first rule for a name decides. */
 function dropRepeated(planned: readonly PlannedVisit[]): PlannedVisit[] {
-  return [...Map.groupBy(planned, ({ visit }) => identifyVisit(visit)).values()].flatMap(
-    ([first]) => first ?? [],
-  )
+  return groupAlike(planned, ({ visit }) => identifyVisit(visit)).map(([first]) => first)
 }

@@ -2,12 +2,13 @@
 
 import { type Access, hasServer, matchesName, type Website } from '../../../balancers/tree.ts'
 import { parseEndpoint } from '../../../core/endpoint.ts'
+import { namesOf, unique } from '../../../core/lists.ts'
 import type { Gathered } from '../../agent/run-check.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import { toSiteKey } from '../../site/file/service-key.ts'
 import type { Site } from '../../site/file/site.ts'
 import type { Call } from '../../site/options/call.ts'
-import { AddressIndex } from '../../site/plan/address-index.ts'
+import { AddressIndex, groupRequests } from '../../site/plan/address-index.ts'
 import type { Plan } from '../../site/plan/plan.ts'
 import { indexCalls } from '../../site/plan/plan-layout.ts'
 import { findHostName } from '../../site/plan/virtual-services.ts'
@@ -61,12 +62,9 @@ export function listWebPorts(gathered: Gathered, plan: Plan, site: Site): WebPor
   const { layout, views, reports } = gathered
   const calls: ReadonlyMap<string, Call> = indexCalls(plan)
   const index = new AddressIndex(layout)
-  const requests = Map.groupBy(
-    reports.filter(({ check }) => check === 'check_vip_service'),
-    report => index.serviceOf(report)?.key,
-  )
+  const requests = groupRequests(gathered, index)
   const proxied: string[] = views.flatMap(({ services = [] }) => services.map(({ key }) => key))
-  return [...new Set([...calls.keys(), ...proxied])].flatMap((service): WebPort | [] => {
+  return unique([...calls.keys(), ...proxied]).flatMap((service): WebPort | [] => {
     const { host: vip = '', port } = parseEndpoint(service.replace(/^TCP /, '')) ?? {}
     // An agent must not choose the target of a request.
     if (!service.startsWith('TCP ') || port === undefined || !index.isVip(vip)) return []
@@ -91,7 +89,7 @@ export function listWebPorts(gathered: Gathered, plan: Plan, site: Site): WebPor
     const isBroken: boolean = reports.some(
       each => each.host === holder?.host && each.problems.some(isOfHolder),
     )
-    const empty = (proxy ? readTree(proxy, []).pools : []).filter(each => hasServer(each) === 'no')
+    const empty = (proxy ? readTree(proxy).pools : []).filter(each => hasServer(each) === 'no')
     const asksStandbys: boolean =
       holder !== undefined && site.services[toSiteKey(service)]?.['ask-real-servers'] !== false
     return {
@@ -103,10 +101,7 @@ export function listWebPorts(gathered: Gathered, plan: Plan, site: Site): WebPor
       isDown:
         ofVip.some(each => proxy === undefined || isSilent(each)) ||
         (isBroken && (!calls.has(service) || ofVip.length > 0)),
-      lostPools: new Set([
-        ...empty.map(({ name }) => name),
-        ...(ofVip.length > 0 ? listAskedPool(websites, usual) : []),
-      ]),
+      lostPools: new Set([...namesOf(empty), ...(ofVip.length > 0 ? listAskedPool(websites, usual) : [])]),
       standbys: asksStandbys ? others.flatMap(each => describeStandby(each, service, gathered, plan)) : [],
     }
   })

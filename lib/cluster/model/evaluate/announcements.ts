@@ -5,6 +5,7 @@ import { type Action, daemon, elsewhere, fix, repeatFor } from '../../../core/ac
 import { familyOf } from '../../../core/address.ts'
 import { describeAge } from '../../../core/days.ts'
 import type { Finding } from '../../../core/finding.ts'
+import { unique } from '../../../core/lists.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
@@ -52,8 +53,8 @@ export function judgeAnnouncements(facts: Facts): Problem[] {
 
 function reportStale(entries: readonly VipNeighbour[], holder: Director): Finding[] {
   if (entries.length === 0) return []
-  const vips: string[] = [...new Set(entries.map(({ vip }) => vip))]
-  const formers: string = joinWords([...new Set(entries.flatMap(({ director }) => director ?? []))])
+  const vips: string[] = unique(entries.map(({ vip }) => vip))
+  const formers: string = joinWords(unique(entries.flatMap(({ director }) => director ?? [])))
   const entry: string = vips.some(vip => familyOf(vip) === 4) ? 'ARP entry' : 'neighbour entry'
   const text = say`${thisHost} has ${vips.length === 1 ? vips.join() : 'the VIPs'}, but the ${entry} of the monitoring host points to ${formers}`
   const finding = report('vip-not-announced', text, {
@@ -79,7 +80,7 @@ function guessSplit(vips: readonly Vip[], holder: Director, { began }: Snapshot)
   })
   const [first] = splits
   if (first === undefined) return []
-  const addresses: string[] = [...new Set(splits.map(({ address }) => address))]
+  const addresses: string[] = unique(splits.map(({ address }) => address))
   const text = say`${thisHost} and ${first.other} were both MASTER ${describeAge(first.seconds)} ago, so a router may have an old ARP entry`
   const finding = report('short-split-brain', text, {
     about: { vips: addresses },
@@ -106,7 +107,7 @@ function adviseAnnouncement(
   const [only, second] = new Set(model.instances.map(each => each.interface?.value))
   const findDevice = (vip: string): string | undefined =>
     devices.get(vip) ?? (second === undefined ? only : undefined)
-  const vips: string[] = [...new Set([...failing, ...moved])]
+  const vips: string[] = unique([...failing, ...moved])
   const lasting: Action = {
     ...elsewhere(
       fix('Add vrrp_garp_master_refresh 60 to global_defs on all directors, and reload keepalived'),

@@ -7,6 +7,7 @@ import {
 } from '../../../checks/lvs-director/log/causes.ts'
 import { elsewhere, look } from '../../../core/action.ts'
 import { joinAbout } from '../../../core/finding.ts'
+import { orderBy } from '../../../core/lists.ts'
 import { type Phrase, placeholder, say, spell } from '../../../core/phrase.ts'
 import { worst } from '../../../core/state.ts'
 import { joinWords } from '../../../core/text.ts'
@@ -37,9 +38,7 @@ export function judgeFlapping(facts: Facts): Problem[] {
   const flapping = facts.findings.filter(
     ({ rule, values }) => rule === 'flapping' && values.window !== undefined,
   )
-  const [busiest] = flapping.toSorted(
-    (one, other) => Number(other.values.changes) - Number(one.values.changes),
-  )
+  const [busiest] = flapping.toSorted(orderBy(({ values }) => -Number(values.changes)))
   if (busiest === undefined || facts.isOneHost) return []
   const name = String(busiest.values.instance)
   const partners = findPartners(busiest.host, name, facts)

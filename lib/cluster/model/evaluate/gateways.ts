@@ -3,6 +3,7 @@
 import { fitToDirectors } from '../../../checks/fit-hints.ts'
 import { daemon, elsewhere, fix, look } from '../../../core/action.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
+import { unique } from '../../../core/lists.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
 import { report } from '../../rules/cluster.ts'
@@ -22,7 +23,7 @@ export function judgeGateways(parts: Parts): Problem[] {
   })
   return groupAlike(apart, ({ holder, gateway }) => `${holder} ${gateway.address}`).map(same => {
     const [{ holder, gateway }] = same
-    const vips: string[] = [...new Set(same.flatMap(({ service }) => service.vip ?? []))]
+    const vips: string[] = unique(same.flatMap(({ service }) => service.vip ?? []))
     const others: string = joinWords(gateway.holders)
     const place: string = others === '' ? 'not' : `${others} has`
     const text = say`${thisHost} has ${joinWords(vips, 2)}, but ${place} ${gateway.address}, the gateway of the real servers`

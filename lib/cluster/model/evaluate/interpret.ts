@@ -4,6 +4,7 @@ import { report as reportOfDirector } from '../../../checks/lvs-director/from-ou
 import { remoteRules } from '../../../checks/lvs-realserver/from-outside/rules.ts'
 import { type Action, fix } from '../../../core/action.ts'
 import { type Finding, makeReporter } from '../../../core/finding.ts'
+import { namesOf } from '../../../core/lists.ts'
 import { type Phrase, say, thisHost } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
 import { namesAddress } from '../../../parsers/exchange/standing.ts'
@@ -113,7 +114,7 @@ function interpretRefusal(finding: Problem, { directors }: Parts): Problem {
     addresses.some(each => namesAddress(`${values.error}`, each)),
   )
   if (place !== 'service' || service === undefined || proxy === undefined) return finding
-  const names: string[] = directors.map(({ name }) => name)
+  const names: string[] = namesOf(directors)
   const symptom: string = `the server refuses ${proxy.name}, and so all its clients: ${values.error}`
   return {
     ...withRule(finding, 'clients-rejected'),

@@ -2,6 +2,7 @@
 
 import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
 import type { About } from '../../../core/finding.ts'
+import { unique } from '../../../core/lists.ts'
 import { type Phrase, placeholder, say } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
 import { report } from '../../rules/cluster.ts'
@@ -33,8 +34,8 @@ function judgeLeadership({ script, members }: Leadership, parts: Parts): Problem
   const failing: string[] = list(({ role }) => role === 'follower')
   const [holder] = list(({ isHolder }) => isHolder)
   const [wrong] = list(({ isHolder, role }) => isHolder && role === 'follower')
-  const vips = [...new Set(members.flatMap(each => each.vips))]
-  const instances = [...new Set(members.flatMap(each => each.instances))]
+  const vips = unique(members.flatMap(each => each.vips))
+  const instances = unique(members.flatMap(each => each.instances))
   const held = joinWords(vips, 3) || 'the role MASTER'
   const askDatabase = elsewhere(look('Ask the database which host is its leader'))
   const about: About = { vips, instances, trackers: [script] }

@@ -1,5 +1,7 @@
 /** Without its source, a fault looks like health. So the cluster reports a source that it has had, and has lost. */
+
 import { elsewhere, fix } from '../../../core/action.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
 import { report } from '../../rules/cluster.ts'
 import { writeCommandLine } from '../../site/options/command-line.ts'
@@ -7,6 +9,7 @@ import type { Facts } from '../facts.ts'
 import { toProblem } from '../normalize/findings.ts'
 import type { Service } from '../parts.ts'
 import type { Problem } from '../problem.ts'
+import { listVipsOf } from '../problem.ts'
 import { type Failing, isOnlyForTraffic, listFailing, minMisses } from '../sightings/sources.ts'
 import { findLimits } from '../traffic.ts'
 
@@ -24,7 +27,7 @@ export function judgeLostSources(facts: Facts): Problem[] {
     doubted.some(
       each => each.source.name === source.name && Number(each.sighting.after) <= Number(sighting.after),
     )
-  return [...Map.groupBy(failing, ({ source }) => source.host).values()].flatMap(same => {
+  return groupAlike(failing, ({ source }) => source.host).flatMap(same => {
     const needed: Failing | undefined = same.find(each => doubted.includes(each))
     if (needed !== undefined) return reportDoubt(needed, facts)
     const lost = same.find(({ isExcused, sighting: { misses = 0 } }) => !isExcused && misses >= minMisses)
@@ -67,7 +70,7 @@ function reportLoss({ source }: Failing, facts: Facts): Problem {
 function reportDoubt(failing: Failing, facts: Facts): Problem {
   const { name, reason = 'it is not readable' } = failing.source
   const services: Service[] = listUnproven(failing, facts)
-  const vips: string[] = [...new Set(services.flatMap(({ vip }) => vip ?? []))]
+  const vips: string[] = listVipsOf(services)
   return {
     ...reportLoss(failing, facts),
     text: say`${thisHost} has lost ${name}, which had shown harm to clients: ${reason}`,

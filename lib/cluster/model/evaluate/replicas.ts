@@ -1,8 +1,10 @@
 /** A replica with old data passes each health check. Nobody is hurt until a failover. */
+
 import { adviseGrant, adviseOnReplication } from '../../../checks/vip-service/database/words.ts'
 import { type Action, elsewhere, fix } from '../../../core/action.ts'
 import type { Gap } from '../../../core/gap.ts'
 import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
+import { namesOf, unique } from '../../../core/lists.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
 import { describePause, describeReplication, isBroken } from '../../../core/replication.ts'
 import { joinWords } from '../../../core/text.ts'
@@ -10,6 +12,7 @@ import { clusterRules } from '../../rules/cluster.ts'
 import type { Replica } from '../../wire/replication.ts'
 import type { Parts, Service } from '../parts.ts'
 import type { Problem } from '../problem.ts'
+import { listVipsOf } from '../problem.ts'
 
 const rule = 'replica-outdated'
 
@@ -24,7 +27,7 @@ function listKnown({ services }: Parts): Replica[] {
 
 /** The cluster has asked the replicas of this service by their names. */
 export function hasKnownReplicas({ replicas, pools }: Service, parts: Parts): boolean {
-  const names = new Set(listKnown(parts).map(({ name }) => name))
+  const names = new Set(namesOf(listKnown(parts)))
   return (
     replicas.some(({ state }) => state !== 'unknown') ||
     pools.some(({ servers }) => servers.some(({ name }) => names.has(name)))
@@ -35,7 +38,7 @@ function reportReplica(same: NonEmpty<Replica>, { index }: Parts): Problem {
   const [replica] = same
   const { name, protocol, isOnDirector, seconds } = replica
   const services: Service[] = same.flatMap(({ service }) => index.findServices(service))
-  const vips: string[] = [...new Set(services.flatMap(({ vip }) => vip ?? []))]
+  const vips: string[] = listVipsOf(services)
   const isBehindProxy: boolean = !isOnDirector && services.every(({ scheduler }) => scheduler === undefined)
   const words: string = describeReplication(replica)
   return {
@@ -62,7 +65,7 @@ function reportReplica(same: NonEmpty<Replica>, { index }: Parts): Problem {
 export function listReplicaGaps(replicas: readonly Replica[]): Gap[] {
   const open: Replica[] = replicas.filter(each => each.state !== 'follows' && !isBroken(each))
   return groupAlike(open, ({ state, reason }) => `${state} ${reason}`).map(same => ({
-    subject: `the replication of ${joinWords([...new Set(same.map(({ name }) => name))], 3)}`,
+    subject: `the replication of ${joinWords(unique(namesOf(same)), 3)}`,
     ...explainGap(same[0]),
   }))
 }

@@ -1,5 +1,6 @@
 /** The second stage runs each rule on the facts. */
 
+import { namesOf } from '../../../core/lists.ts'
 import { report } from '../../rules/cluster.ts'
 import type { Snapshot } from '../../wire/look.ts'
 import type { Facts } from '../facts.ts'
@@ -83,7 +84,7 @@ function sortProblems(
   problems: readonly Problem[],
   { directors, realServers, vips, services, index }: Parts,
 ): Problem[] {
-  const hosts: string[] = [...directors, ...realServers].map(({ name }) => name)
+  const hosts: string[] = namesOf([...directors, ...realServers])
   const parts: (string | Service | undefined)[] = [
     ...hosts,
     ...vips.map(({ address }) => address),

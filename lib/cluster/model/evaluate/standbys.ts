@@ -5,6 +5,7 @@ import { elsewhere, fix, look } from '../../../core/action.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
 import { clusterRules } from '../../rules/cluster.ts'
 import type { Facts } from '../facts.ts'
+import { findProgram } from '../hosts.ts'
 import { listSockets, nameService } from '../names.ts'
 import type { Service, Vip } from '../parts.ts'
 import type { Problem } from '../problem.ts'
@@ -15,8 +16,7 @@ export function judgeStandbys({ services, findings, findVip, findDirector }: Fac
     const { vip, port } = service
     if (vip === undefined || problem === undefined) return []
     if (!isOwnFault(host, service, findings, findVip(vip))) return []
-    const { programs = [] } = findDirector(host) ?? {}
-    const { name: program, unit, error } = programs.find(each => each.services.includes(key)) ?? {}
+    const { name: program, unit, error } = findProgram(findDirector(host), key) ?? {}
     const logged: string = error === undefined ? '' : `. ${program} there has logged: ${error.text}`
     const name = nameService(service)
     const isCertificate: boolean =

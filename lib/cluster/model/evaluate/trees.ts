@@ -20,6 +20,7 @@ import { toProblem } from '../normalize/findings.ts'
 import { indexTunnels } from '../normalize/tunnels.ts'
 import type { OwnTree, Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
+import { listActiveServices, listHeldSockets } from '../traffic.ts'
 import { groupByService } from '../trees.ts'
 import { hasUnseenHolder } from '../vips.ts'
 import { judgeLostEntries } from './other-servers.ts'
@@ -67,10 +68,7 @@ function judgeTree(tree: OwnTree, snapshot: Snapshot, parts: Parts): Finding[] {
     return [...empty, ...others]
   }
   // check_ipvs_drift reports the real servers that are down, with the result of their health checks.
-  const held = parts.services.flatMap(({ key, branches }) =>
-    branches.some(each => each.director === director && each.isActive) ? key : [],
-  )
-  return judgeLeaders(tree.pools, balancer, { held: new Set(held) })
+  return judgeLeaders(tree.pools, balancer, { held: new Set(listActiveServices(director, parts)) })
 }
 
 function findCircumstances(
@@ -78,12 +76,10 @@ function findCircumstances(
   { usedPools = [], unusedPools, planned }: Snapshot,
   parts: Parts,
 ): Circumstances {
-  const { trees, findDirector, findVip, index } = parts
-  const listHeld = (director: string): string[] =>
-    findDirector(director)?.sockets.flatMap(({ key, isHeld }) => (isHeld ? key : [])) ?? []
+  const { trees, findVip, index } = parts
   const lost = new Set(
     trees.flatMap(({ director, pools }) => {
-      const held = new Set(listHeld(director))
+      const held = new Set(listHeldSockets(director, parts))
       return pools.flatMap(pool =>
         pool.services.some(key => held.has(key)) && hasServer(pool) === 'no' ? pool.name : [],
       )
@@ -97,7 +93,7 @@ function findCircumstances(
     ),
   )
   return {
-    held: new Set(listHeld(tree.director)),
+    held: new Set(listHeldSockets(tree.director, parts)),
     unused: new Set(unusedPools),
     used: new Set([
       ...usedPools,

@@ -1,6 +1,7 @@
 import { fitToDirectors } from '../../../checks/fit-hints.ts'
 import { type Action, daemon, elsewhere, type Hint, look, runAfter } from '../../../core/action.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
+import { unique } from '../../../core/lists.ts'
 import type { RuleId } from '../../../core/rule.ts'
 import { joinWords } from '../../../core/text.ts'
 import { findLinks } from '../../rules/rule-index.ts'
@@ -80,7 +81,7 @@ function reportOrphans(facts: Facts): Problem[] {
   const failing = findings.flatMap(({ place, state, vips = [] }) =>
     (place === 'VIP' || place === 'service') && state === 'CRITICAL' ? [...vips] : [],
   )
-  const orphans = [...new Set(failing)].filter(
+  const orphans = unique(failing).filter(
     vip => findVip(vip).instances.size > 0 && !findVip(vip).hasMaster.or(true),
   )
   if (orphans.length === 0) return []

@@ -6,6 +6,7 @@ import { type Action, elsewhere, fix, look, orElse } from '../../../core/action.
 import { describeDays } from '../../../core/days.ts'
 import { formatEndpoint } from '../../../core/endpoint.ts'
 import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
+import { namesOf, unique } from '../../../core/lists.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
@@ -21,6 +22,7 @@ import {
 import type { Visit, WebsiteAnswer } from '../../wire/websites.ts'
 import { dayMs } from '../certificates.ts'
 import type { Facts } from '../facts.ts'
+import { findProgram } from '../hosts.ts'
 import type { Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 
@@ -104,10 +106,7 @@ function indexDowntimes({ planned = [] }: Snapshot, { trees }: Parts): (visit: V
         given.has(name) ||
         (servers.length > 0 && servers.every(each => given.has(each.name) || given.has(each.host))),
     )
-  const [names, poolNames] = [
-    new Set([...planned, ...aliases]),
-    new Set<string | undefined>(pools.map(({ name }) => name)),
-  ]
+  const [names, poolNames] = [new Set([...planned, ...aliases]), new Set<string | undefined>(namesOf(pools))]
   return ({ name, pool }) => names.has(name) || poolNames.has(pool)
 }
 
@@ -127,12 +126,12 @@ export function nameVisit({ name, path = '/', kind }: Visit): string {
 
 /** The keys that all problems of websites have. They lie on the way of no other request, so they explain nothing. */
 function locate(own: Group, websites: readonly string[], { index }: Parts) {
-  const [keys, vips] = [[...new Set(own.map(each => each.service))], [...new Set(own.map(each => each.vip))]]
+  const [keys, vips] = [unique(own.map(each => each.service)), unique(own.map(each => each.vip))]
   return {
     host: own[0].vip,
     check: 'check_lvs_cluster',
     place: 'service',
-    about: { vips, services: keys, websites: [...new Set(websites)] },
+    about: { vips, services: keys, websites: unique(websites) },
     vips: new Set(vips),
     services: new Set(keys.flatMap(key => index.findServices(key))),
     breaks: [],
@@ -146,20 +145,18 @@ export function describeFailure({ answer }: Visit): string {
 function reportFailure(own: Group, parts: Parts): Problem {
   const [first] = own
   const { service, vip, port, kind, name, answer: { status, failure } = {} } = first
-  const pages: string[] = [...new Set(own.map(each => each.name + (each.path ?? '').replace(/^\/$/, '')))]
-  const pools: string[] = [...new Set(own.flatMap(({ pool }) => pool ?? []))]
+  const pages: string[] = unique(own.map(each => each.name + (each.path ?? '').replace(/^\/$/, '')))
+  const pools: string[] = unique(own.flatMap(({ pool }) => pool ?? []))
   const [holder] = parts.findVip(vip).holders
-  const program = parts.findDirector(holder)?.programs.find(({ services }) => services.includes(service))
+  const program = findProgram(parts.findDirector(holder), service)
   const log: string | undefined = program && spellLog(program)
   const servers = parts.trees
     .flatMap(tree => (tree.director === holder ? tree.pools : []))
-    .flatMap(pool => (pools.includes(pool.name) ? listServing(pool).map(each => each.name) : []))
-  const names: string[] = [
-    ...new Set([
-      ...servers,
-      ...parts.index.findServices(service).flatMap(each => parts.index.serversOf(each)),
-    ]),
-  ]
+    .flatMap(pool => (pools.includes(pool.name) ? namesOf(listServing(pool)) : []))
+  const names: string[] = unique([
+    ...servers,
+    ...parts.index.findServices(service).flatMap(each => parts.index.serversOf(each)),
+  ])
   const way: string =
     names.length === 0 ? '' : `. ${holder ?? 'The director'} sends the clients to ${joinWords(names, 3)}`
   const next: Action =
@@ -219,7 +216,7 @@ function describeExpiry(own: Group, where = ''): string {
 }
 
 function listNames(own: Group): string[] {
-  return [...new Set(own.map(({ name }) => name))]
+  return unique(namesOf(own))
 }
 
 function reportExpiry(own: Group, onStandby: readonly Visit[], parts: Facts): Problem {

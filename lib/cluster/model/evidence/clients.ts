@@ -16,6 +16,7 @@ import {
   usualLimit,
 } from '../../../balancers/traffic/traffic.ts'
 import { listPoolNames, listServing, type Pool, type Server, type Website } from '../../../balancers/tree.ts'
+import { unique } from '../../../core/lists.ts'
 import type { OwnTree } from '../parts.ts'
 import { listPoolTraffic, listSeen } from '../traffic.ts'
 import { type Entry, isSuspicious, type KeyedEntry } from './evidence.ts'
@@ -90,7 +91,7 @@ function sumBusy(traffic: Traffic): Stretch {
 
 /** Returns the seconds since clients have stopped coming. 0 if they still come, or if they were too few. */
 export function measureSilence(all: readonly Traffic[]): number {
-  const busy = [...new Set(all)].filter(
+  const busy = unique(all).filter(
     each => each.source !== 'connections' && sumPresent(each).requests > ownRequests,
   )
   const { age, requests, seconds } = sumStretches(busy.map(sumBusy))
@@ -109,7 +110,7 @@ export function listServiceTraffic(tree: OwnTree, context: TrafficContext): Keye
   const listUnseen = (pool: Pool): Entry[] =>
     listUnseenServers(pool).length === 0 ? [] : [makeUnknown('no result', context)]
   const assign = (keys: readonly string[], entries: readonly Entry[]): KeyedEntry[] =>
-    [...new Set(keys)].flatMap(key => entries.map(entry => ({ key, entry })))
+    unique(keys).flatMap(key => entries.map(entry => ({ key, entry })))
   return [
     ...seen.flatMap(each => assign(each.services, [readTraffic(each.traffic, context)])),
     ...tree.websites.flatMap(each => assign(each.services, listSuspicious(each.traffic))),
@@ -169,6 +170,6 @@ export function listWebsiteTraffic(tree: OwnTree, context: TrafficContext): Keye
       .map(each => readTraffic(each, context, maxWebsiteWindow))
     const entry: Entry | undefined =
       entries.find(isSuspicious) ?? entries.find(({ result }) => result === 'works') ?? entries[0]
-    return entry ? [...new Set(blocks.flatMap(({ names }) => names))].map(key => ({ key, entry })) : []
+    return entry ? unique(blocks.flatMap(({ names }) => names)).map(key => ({ key, entry })) : []
   })
 }

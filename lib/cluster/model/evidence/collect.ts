@@ -1,10 +1,11 @@
 /** Collects the evidence of a snapshot. */
 
 import { findLinks } from '../../rules/rule-index.ts'
+import { groupRequests } from '../../site/plan/address-index.ts'
 import type { Report } from '../../wire/answer.ts'
 import type { Snapshot } from '../../wire/look.ts'
+import { findProgramOfTree } from '../hosts.ts'
 import type { OwnTree, Parts, Service, Vip } from '../parts.ts'
-import { groupRequests } from '../services.ts'
 import { findLimits, listActiveTrees, listSeen } from '../traffic.ts'
 import {
   listServiceTraffic,
@@ -74,14 +75,15 @@ function toRecords(all: readonly KeyedEntry[]): Records {
   return records
 }
 
-function makeContext(
-  { director, balancer }: OwnTree,
-  { websites, ended }: Snapshot,
-  parts: Parts,
-): TrafficContext {
-  const program = parts.findDirector(director)?.programs.find(({ name }) => name === balancer.name)
+function makeContext(tree: OwnTree, { websites, ended }: Snapshot, parts: Parts): TrafficContext {
+  const program = findProgramOfTree(tree, parts)
   const visits = websites?.visits.filter(({ path, answer }) => path && answer && ended - answer.time < 90_000)
-  return { director, time: ended, loadAge: program?.load?.seconds, visits: visits?.length ?? 0 }
+  return {
+    director: tree.director,
+    time: ended,
+    loadAge: program?.load?.seconds,
+    visits: visits?.length ?? 0,
+  }
 }
 
 function findOnlyHolder({ holders }: Vip): string | undefined {

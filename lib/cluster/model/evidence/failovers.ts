@@ -1,5 +1,6 @@
 /** What the failovers of the past show about the next one. */
 
+import { orderBy } from '../../../core/lists.ts'
 import { storedFiles } from '../../../probe/files/stored-files.ts'
 import type { Failover, HostSums } from '../../wire/failovers.ts'
 import type { Snapshot } from '../../wire/look.ts'
@@ -44,7 +45,7 @@ export function indexFailovers(snapshot: Snapshot, parts: Parts): Evidence['ofFa
       .filter(
         ({ from, to, vips }) => from === next.from && to === next.to && vips.includes(service.vip ?? ''),
       )
-      .sort((one, other) => Number(isSameEvent(other, next)) - Number(isSameEvent(one, next)))
+      .sort(orderBy(each => !isSameEvent(each, next)))
       .map(each => ({ time: each.time, flaw: findFlaw(each, service, next) }))
     return found.find(({ flaw }) => flaw === undefined) ?? found[0]
   }

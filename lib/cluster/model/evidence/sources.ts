@@ -2,6 +2,7 @@
 
 import type { SourceReport } from '../../../balancers/source.ts'
 import { listServing } from '../../../balancers/tree.ts'
+import { namesOf } from '../../../core/lists.ts'
 import type { Report, View } from '../../wire/answer.ts'
 import type { Snapshot } from '../../wire/look.ts'
 import type { Parts, Service } from '../parts.ts'
@@ -45,9 +46,9 @@ export function indexFailures(
     if (failed.length === 0) return []
     const { holders } = findVip(vip)
     const hosts = new Set([
-      ...(holders.length > 0 ? holders : directors.map(({ name }) => name)),
+      ...(holders.length > 0 ? holders : namesOf(directors)),
       // Only with IPVS, the logs of the servers count.
-      ...pools.flatMap(pool => (pool.name === '' ? listServing(pool).map(({ name }) => name) : [])),
+      ...pools.flatMap(pool => (pool.name === '' ? namesOf(listServing(pool)) : [])),
     ])
     return [...hosts].flatMap(host => byHost.get(host) ?? []).slice(0, maxFailures)
   }

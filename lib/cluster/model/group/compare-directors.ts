@@ -1,7 +1,9 @@
 import { listServing } from '../../../balancers/tree.ts'
+import { namesOf, unique } from '../../../core/lists.ts'
 import { say } from '../../../core/phrase.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
+import { findProgram } from '../hosts.ts'
 import type { Parts, Service } from '../parts.ts'
 import { isOfWebsite, type Problem } from '../problem.ts'
 
@@ -22,11 +24,11 @@ export function addComparison(problem: Problem, all: readonly Problem[], parts: 
 function describeProgram({ rule, values }: Problem, { key, vip, branches }: Service, parts: Parts): string {
   if (hasTrait(values.reason ?? rule, 'certificate')) return ''
   const holder = parts.findDirector(parts.findVip(vip).holders[0])
-  const program = holder?.programs.find(({ services }) => services.includes(key))
+  const program = findProgram(holder, key)
   if (program?.error !== undefined && !values.namesCause)
     return `. ${program.name} on ${holder?.name} has logged: ${program.error.text}`
   const [pool, other] = branches.find(({ director }) => director === holder?.name)?.pools ?? []
-  const names: string[] = pool === undefined ? [] : listServing(pool).map(({ name }) => name)
+  const names: string[] = pool === undefined ? [] : namesOf(listServing(pool))
   return names.length === 0 || other ? '' : `. ${program?.name} sends the clients to ${joinWords(names, 3)}`
 }
 
@@ -63,6 +65,6 @@ function compareDirectors(
   const unready = problems.filter(
     each => each.values.role === 'standby' && !isOfWebsite(each) && each.services?.has(service),
   )
-  const failing = [...new Set([...failed, ...unready].map(({ host }) => host))]
+  const failing = unique([...failed, ...unready].map(({ host }) => host))
   return failing.length === 0 ? start : `${start}, and ${withVerb(failing, 'fails', 'fail', 3)} too`
 }

@@ -4,6 +4,7 @@ import { isUsable, type Server } from '../../../balancers/tree.ts'
 import { type Action, look } from '../../../core/action.ts'
 import { isOfLoopback } from '../../../core/address.ts'
 import { parseEndpoint } from '../../../core/endpoint.ts'
+import { namesOf } from '../../../core/lists.ts'
 import { say } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords, plural, withVerb } from '../../../core/text.ts'
@@ -38,7 +39,7 @@ function compareDirectors(problem: Problem, { directors, trees, findDirector }: 
     return seen.length > 0 && seen[rule === 'no-back-end' ? 'some' : 'every'](isUsable)
   })
   if (witnesses.length === 0) return problem
-  const names: string[] = witnesses.map(({ name }) => name)
+  const names: string[] = namesOf(witnesses)
   const loss: string = values.isHeld
     ? ''
     : rule === 'no-back-end'

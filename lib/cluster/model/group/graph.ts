@@ -1,7 +1,9 @@
 import { type Dependency, dependencies } from '../../../checks/dependencies.ts'
+import { namesOf, unique } from '../../../core/lists.ts'
 import type { Part } from '../../../core/part.ts'
 import type { Subjects } from '../../site/plan/address-index.ts'
 import type { ConfiguredInstance } from '../../wire/layout.ts'
+import { listInstanceVips } from '../filtered-adverts.ts'
 import type { Parts, Service, Vip } from '../parts.ts'
 import { hasUnseenHolder } from '../vips.ts'
 
@@ -43,7 +45,7 @@ export class Graph {
     this.#parts = parts
     this.#behindNat = new Set(realServers.flatMap(({ name, isBehindNat }) => (isBehindNat ? name : [])))
     const reported = directors.flatMap(({ instances }) =>
-      instances.or([]).map(({ name, held, notHeld }) => ({ name, vips: [...held, ...notHeld] })),
+      instances.or([]).map(each => ({ name: each.name, vips: listInstanceVips(each) })),
     )
     for (const instance of [...parts.instances, ...reported]) {
       for (const vip of instance.vips) {
@@ -59,7 +61,7 @@ export class Graph {
     const { services } = subjects
     const vips =
       subjects.vips ?? known([...(subjects.instances ?? [])].flatMap(name => this.#vips.get(name) ?? []))
-    const own = [...new Set([...(vips ?? [])].flatMap(vip => this.#instances.get(vip) ?? []))]
+    const own = unique([...(vips ?? [])].flatMap(vip => this.#instances.get(vip) ?? []))
     const tracked = (key: 'interfaces' | 'trackers') =>
       subjects[key] ??
       (own.some(each => each[key] !== undefined) ? new Set(own.flatMap(each => each[key] ?? [])) : undefined)
@@ -69,7 +71,7 @@ export class Graph {
       servers:
         subjects.servers ??
         (services?.size ? new Set([...services].flatMap(each => this.#listServers(each))) : undefined),
-      instances: subjects.instances ?? known(own.map(({ name }) => name)),
+      instances: subjects.instances ?? known(namesOf(own)),
       interfaces: tracked('interfaces'),
       trackers: tracked('trackers'),
     }

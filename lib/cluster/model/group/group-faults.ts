@@ -1,5 +1,6 @@
 import { worstImpact } from '../../../core/finding.ts'
 import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
+import { orderBy } from '../../../core/lists.ts'
 import type { Impact } from '../../../core/rule.ts'
 import { type State, severity, worst } from '../../../core/state.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
@@ -65,12 +66,13 @@ export function groupFaults(problems: readonly Problem[], parts: Parts): Fault[]
     ),
   ).difference(shown)
   const ranked = [...found, ...groupByFault([...hidden]).flatMap(collect)].toSorted(
-    (one, other) =>
-      Number(one.isPlanned) - Number(other.isPlanned) ||
-      rankOf(one, parts) - rankOf(other, parts) ||
-      Number(splitsBrain(other)) - Number(splitsBrain(one)) ||
-      countFailing(other) - countFailing(one) ||
-      places.indexOf(one.cause.place) - places.indexOf(other.cause.place),
+    orderBy(
+      each => each.isPlanned,
+      each => rankOf(each, parts),
+      each => !splitsBrain(each),
+      each => -countFailing(each),
+      each => places.indexOf(each.cause.place),
+    ),
   )
   // A consequence of two faults is listed once.
   const listed = new Set(hidden)

@@ -6,6 +6,7 @@ import { listPoolNames } from '../../../balancers/tree.ts'
 import { elsewhere, fix } from '../../../core/action.ts'
 import { say } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
+import { findProgram } from '../hosts.ts'
 import type { Parts, Service } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 
@@ -20,7 +21,7 @@ export function addProxyFix(problem: Problem, parts: Parts): Problem {
   if (service === undefined || status === undefined || failure?.kind === 'status') return problem
   const host =
     traffic?.tree.director ?? (place === 'director' ? problem.host : parts.findVip(service.vip).holders[0])
-  const program = parts.findDirector(host)?.programs.find(({ services }) => services.includes(service.key))
+  const program = findProgram(parts.findDirector(host), service.key)
   if (program === undefined) return problem
   const logged: string = findOwnError(problem, service, program) ?? ''
   const found = findBalancer(program.name).errorFixes?.find(

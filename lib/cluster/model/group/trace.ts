@@ -1,3 +1,4 @@
+import { unique } from '../../../core/lists.ts'
 import { findRule, hasTrait, isMistakeInFile } from '../../rules/rule-index.ts'
 import type { Parts } from '../parts.ts'
 import { type Problem, places } from '../problem.ts'
@@ -39,7 +40,7 @@ export function traceOrigins(problems: readonly Problem[], parts: Parts): Map<Pr
       link => origins.has(link.cause) && certainties.get(problem)?.(link) === true,
     )
     const before = links?.flatMap(({ cause }) => origins.get(cause) ?? []) ?? []
-    const causes = new Set([...new Set(before)].flatMap(each => [...each.causes]))
+    const causes = new Set(unique(before).flatMap(each => [...each.causes]))
     return links && { causes, isCertain: links.every(isCertain) && before.every(each => each.isCertain) }
   }
   for (const each of problems) if (certainties.get(each) === undefined) begin(each)

@@ -2,11 +2,13 @@
 
 import { ownRequests, shareOf } from '../../../balancers/traffic/traffic.ts'
 import type { Server } from '../../../balancers/tree.ts'
+import { orderBy } from '../../../core/lists.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import type { TrafficFinding } from '../evaluate/traffic/subject.ts'
 import { listAskedPools } from '../evaluate/trees.ts'
 import type { Service } from '../parts.ts'
 import { doClientsNotice, isOfWebsite, isOutage, type Problem } from '../problem.ts'
+import { findOutliers } from '../traffic.ts'
 
 /** With this share, our own request has not failed by chance. */
 const nearlyAll: number = 0.9
@@ -23,7 +25,7 @@ export function linkTraffic(problems: readonly Problem[]): TrafficLinks {
   const effects = new Map<Problem, string[]>()
   const harms = problems
     .flatMap(harm => (harm.traffic && harm.place === 'service' ? { harm, finding: harm.traffic } : []))
-    .toSorted((one, other) => other.finding.harm.failed - one.finding.harm.failed)
+    .toSorted(orderBy(({ finding }) => -finding.harm.failed))
   for (const { harm, finding } of harms) {
     const others: Problem[] = [...kept]
     const symptoms: Problem[] = others.filter(each => isOwnSymptom(each, finding, harm))
@@ -116,7 +118,7 @@ function mayExplain(cause: Problem, finding: TrafficFinding, harm: Problem): boo
   if (state === 'UNKNOWN' || place === 'service' || !mayHurt) return false
   if (services?.size && services.isDisjointFrom(harm.services ?? new Set())) return false
   if (pool !== undefined && about.pools?.includes(pool.name) === false) return false
-  const suspects = outliers.length > 0 ? outliers.map(({ server }) => server) : (pool?.servers ?? [])
+  const suspects = findOutliers(finding) ?? pool?.servers ?? []
   // One host may have another name in each pool.
   const isNamed = ({ name, host: own }: Server): boolean =>
     servers?.has(name) ||

@@ -1,4 +1,5 @@
 import type { Finding } from '../../../core/finding.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
 import { findLinks, findRule, hasTrait } from '../../rules/rule-index.ts'
 import type { Subjects } from '../../site/plan/address-index.ts'
 import type { ProblemData, Report, SentProblem } from '../../wire/answer.ts'
@@ -25,7 +26,7 @@ export function readFindings(snapshot: Snapshot, parts: Parts): Problem[] {
   const all: Problem[] = snapshot.reports
     .flatMap(report => report.problems.map(sent => ({ ...readSent(sent, report, parts), report })))
     .filter(each => !hasFacts(each))
-  return [...Map.groupBy(all, ({ host }) => host).values()].flatMap(own => own.slice(0, maxPerHost))
+  return groupAlike(all, ({ host }) => host).flatMap(own => own.slice(0, maxPerHost))
 }
 
 export function readSent(sent: SentProblem, origin: Origin, parts: Parts): Problem {

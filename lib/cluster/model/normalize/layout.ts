@@ -2,6 +2,7 @@
 
 import { fix } from '../../../core/action.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
+import { unique } from '../../../core/lists.ts'
 import { findOwnServers } from '../../../parsers/keepalived/own-servers.ts'
 import { translateKey } from '../../../simulation/ipvs/twins.ts'
 import { describeFailure } from '../../agent/summarize.ts'
@@ -39,7 +40,7 @@ function readOwnServers({ layout, sources = [], views }: Snapshot): Pick<Layout,
     const own = found.flatMap(({ director, address }) =>
       director.name === each.name && !director.isDescribed ? address : [],
     )
-    return { ...each, addresses: [...new Set([...each.addresses, ...own])] }
+    return { ...each, addresses: unique([...each.addresses, ...own]) }
   })
   const services = layout.services.map(each => ({ ...each, servers: active.get(each.key) ?? each.servers }))
   return { directors, services }

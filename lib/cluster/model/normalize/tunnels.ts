@@ -1,6 +1,7 @@
 import type { Device, Tunnelled } from '../../../checks/lvs-realserver/tunnel/unpacking.ts'
 import { familyOf } from '../../../core/address.ts'
 import type { Finding } from '../../../core/finding.ts'
+import { uniqueBy } from '../../../core/lists.ts'
 import type { View } from '../../wire/answer.ts'
 import type { Snapshot } from '../../wire/look.ts'
 import type { Parts } from '../parts.ts'
@@ -43,10 +44,11 @@ export function dependsOnTunnelType(
 
 /** Usually all directors send the same. */
 function listSent(views: readonly View[]): Tunnelled[] {
-  const tunnels = new Map(
-    views.flatMap(({ tunnels = [] }) => tunnels).map(each => [JSON.stringify(each), each]),
+  const tunnels = uniqueBy(
+    views.flatMap(({ tunnels = [] }) => tunnels),
+    each => JSON.stringify(each),
   )
-  return [...tunnels.values()].flatMap(({ tunnel, inner, vips, services, realServers }) => {
+  return tunnels.flatMap(({ tunnel, inner, vips, services, realServers }) => {
     const about = { vips: vips.length === 0 ? undefined : vips, services }
     return realServers.map(rip => ({ tunnel, inner, outer: familyOf(rip), rip, vips, about }))
   })

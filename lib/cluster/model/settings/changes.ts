@@ -1,4 +1,5 @@
 import { groupAlike } from '../../../core/group-alike.ts'
+import { unique } from '../../../core/lists.ts'
 import { updateName } from '../../wire/settings/names.ts'
 import type { Change, SectionDifference } from '../../wire/settings/pack.ts'
 
@@ -38,6 +39,6 @@ export function joinHosts<Own extends SectionDifference & Partial<Change>>(
     const list = (key: 'from' | 'until' | 'loaded'): number[] =>
       same.flatMap(each => each[key] ?? []).sort((one, other) => one - other)
     const times = { from: list('from')[0], until: list('until').at(-1), loaded: list('loaded')[0] }
-    return { ...same[0], ...times, hosts: [...new Set(same.flatMap(({ hosts }) => hosts))] }
+    return { ...same[0], ...times, hosts: unique(same.flatMap(({ hosts }) => hosts)) }
   })
 }

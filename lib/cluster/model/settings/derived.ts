@@ -1,4 +1,5 @@
 /** Values that the kernel or a program derives itself. Nobody has set them, so they are neither changes nor differences. */
+import { namesOf } from '../../../core/lists.ts'
 import type { SectionDifference } from '../../wire/settings/pack.ts'
 
 /**
@@ -9,7 +10,7 @@ export function withoutDerived<Own extends SectionDifference>(
   all: readonly Own[],
   areTwoHosts: boolean,
 ): Own[] {
-  const names = new Set(all.map(({ name }) => name))
+  const names = new Set(namesOf(all))
   const isOtherMachine: boolean = areTwoHosts || all.some(({ section }) => section === 'kernel')
   const hasProxyEdit: boolean = all.some(({ kind }) => kind === 'proxy')
   const hasOtherPorts: boolean = all.some(({ kind, name }) =>

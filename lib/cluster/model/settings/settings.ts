@@ -1,7 +1,9 @@
 /** The settings of all hosts of a look. Nothing is unpacked before somebody asks. */
 
 import { compareSettings, type Identities } from '../../../core/compare-settings.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
 import { formatCount, limits } from '../../../core/limits.ts'
+import { namesOf, orderBy } from '../../../core/lists.ts'
 import { markTime, type Setting, type SettingKind, wordOfSetting } from '../../../core/setting.ts'
 import { isInSubnet } from '../../../core/subnet.ts'
 import type { Certificate } from '../../wire/certificate.ts'
@@ -10,6 +12,7 @@ import { updateName } from '../../wire/settings/names.ts'
 import { type Change, packSettings, type SectionDifference, Unpacker } from '../../wire/settings/pack.ts'
 import type { GoodLook, HostPast, Section } from '../../wire/settings/schema.ts'
 import type { Sighting } from '../../wire/sightings.ts'
+import { listInstanceVips } from '../filtered-adverts.ts'
 import type { Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 import { identifyProblem } from '../sightings/troubles.ts'
@@ -202,11 +205,14 @@ export class ClusterSettings {
       const past = this.#pasts.get(host)
       const all = past?.journal === undefined ? [] : this.#unpacker.readChanges(past.journal)
       if (past === undefined || all === undefined) return undefined
-      const changes = [...Map.groupBy(all, ({ until }) => until).values()].flatMap(own =>
-        withoutDerived(own, false),
-      )
+      const changes = groupAlike(all, ({ until }) => until).flatMap(own => withoutDerived(own, false))
       return { since: past.since, changes, all }
     })
+  }
+
+  /** The changes in the journal of a host. Empty if it has no journal. */
+  readChanges(host: string): readonly Change[] {
+    return this.readJournal(host)?.changes ?? []
   }
 
   /** The sections of a host whose changes after this time are unknown, although it has a journal. */
@@ -221,9 +227,7 @@ export class ClusterSettings {
   findGoodLook(problems: readonly Problem[]): GoodLook | undefined {
     const known = this.#goodLooks
     const looks = problems.map(identifyProblem).flatMap(each => (known.has(each) ? [known.get(each)] : []))
-    return looks.includes(undefined)
-      ? undefined
-      : looks.sort((one, other) => Number(one?.time) - Number(other?.time))[0]
+    return looks.includes(undefined) ? undefined : looks.sort(orderBy(each => Number(each?.time)))[0]
   }
 
   #readInterfaces({ sections }: HostSections): Interfaces {
@@ -248,12 +252,12 @@ export class ClusterSettings {
     const { findDirector, instances, vips } = this.#parts
     const moving = new Set([
       ...instances.flatMap(each => each.vips),
-      ...(findDirector(host)?.instances.or([]) ?? []).flatMap(({ held, notHeld }) => [...held, ...notHeld]),
+      ...(findDirector(host)?.instances.or([]) ?? []).flatMap(listInstanceVips),
       ...vips.flatMap(each => each.floating?.address ?? []),
     ])
     const followsVip = (difference: SectionDifference): boolean =>
       findDirector(host) !== undefined && listNeeded(difference).some(address => moving.has(address))
-    const names = new Set(all.map(({ name }) => name))
+    const names = new Set(namesOf(all))
     const followsSwitch = ({ name }: SectionDifference): boolean =>
       switches.some(([main, others]) => name !== main && names.has(main) && others.test(name))
     return all.filter(each => !followsVip(each) && !followsSwitch(each) && !isRuleOfDocker(each))

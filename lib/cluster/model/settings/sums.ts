@@ -1,6 +1,7 @@
 /** Checksums of the settings. A reboot, a restart, a health check or a new comment changes none of them. */
 
 import { ofHealth } from '../../../balancers/ipvs/settings.ts'
+import { unique } from '../../../core/lists.ts'
 import type { Setting, SettingKind } from '../../../core/setting.ts'
 import type { HostSums } from '../../wire/failovers.ts'
 import type { Snapshot } from '../../wire/look.ts'
@@ -60,7 +61,7 @@ function sumBlock(settings: readonly Setting[], kind: SettingKind): number {
     .sort((one, other) => Number(one.rank > other.rank) - Number(one.rank < other.rank))
     .map(({ text }) => text)
   // Of the real servers in a table, only their ways of forwarding remain. A notify script may add its rule once more.
-  return sumUp(isFile ? lines : [...new Set(lines)])
+  return sumUp(isFile ? lines : unique(lines))
 }
 
 function sumUp(values: readonly unknown[]): number {

@@ -68,8 +68,6 @@ export function describeDifference(
 
 /** For JSON. */
 export function publishDifference(difference: SectionDifference & Partial<Change>): object {
-  const writeTime = (time: number | undefined) =>
-    time === undefined ? undefined : new Date(time).toISOString()
   const write = (value: string | undefined) =>
     value && (writeTime(readMarkedTime(value)) ?? withoutChecksum(value))
   const { name, within, before, after, from, until, loaded } = difference
@@ -114,4 +112,9 @@ function describeSource(difference: SectionDifference, more: readonly string[] =
     more,
   ].flat()
   return parts.length === 0 ? '' : ` (${parts.join(', ')})`
+}
+
+/** Writes a time as JSON output has it: in ISO 8601. */
+export function writeTime(time: number | undefined): string | undefined {
+  return time === undefined ? undefined : new Date(time).toISOString()
 }

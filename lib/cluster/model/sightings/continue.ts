@@ -1,6 +1,8 @@
 /** Adds one run to the sightings of the earlier ones. */
 
+import { groupAlike } from '../../../core/group-alike.ts'
 import { limits } from '../../../core/limits.ts'
+import { uniqueBy } from '../../../core/lists.ts'
 import { shorten } from '../../../core/text.ts'
 import type { Snapshot } from '../../wire/look.ts'
 import { readOlderSightings } from '../../wire/older-sightings.ts'
@@ -52,7 +54,7 @@ export function continueSightings(snapshot: Snapshot, cluster: Present): Sightin
     ...continueSources(cluster, cluster.faults),
   ]
   // The oldest ones stay, because a trouble that began again in each run would never notify.
-  return [...Map.groupBy(all, ({ kind }) => kind).values()].flatMap(same => same.slice(0, limits.sightings))
+  return groupAlike(all, ({ kind }) => kind).flatMap(same => same.slice(0, limits.sightings))
 }
 
 /** Some kinds stay for days, but only their last end counts. */
@@ -60,8 +62,8 @@ function withoutRepeats(all: readonly Sighting[]): Sighting[] {
   const isRepair = ({ kind, after }: Sighting): boolean =>
     after !== undefined && (kind === 'outage' || kind === 'planned' || kind === 'alarm')
   const repairs: Sighting[] = all.filter(isRepair).sort((one, other) => one.last - other.last)
-  const newest = new Map(repairs.map(each => [`${identifySighting(each)} ${each.alarm?.services}`, each]))
-  return [...all.filter(each => !isRepair(each)), ...newest.values()]
+  const newest = uniqueBy(repairs, each => `${identifySighting(each)} ${each.alarm?.services}`)
+  return [...all.filter(each => !isRepair(each)), ...newest]
 }
 
 function listSeen(snapshot: Snapshot, { problems, planned, findDirector }: Present): Seen[] {

@@ -1,8 +1,9 @@
 /** Counters and logs keep the failures of an outage after its repair. So the monitoring host remembers when it has last seen one. */
+
 import { hasServer, type Pool } from '../../../balancers/tree.ts'
 import type { Snapshot } from '../../wire/look.ts'
 import { readOlderSightings } from '../../wire/older-sightings.ts'
-import { readTree } from '../../wire/older-trees.ts'
+import { listPools } from '../../wire/older-trees.ts'
 import { isCurrent } from '../../wire/sighting-times.ts'
 import type { Seen, Sighting } from '../../wire/sightings.ts'
 
@@ -31,13 +32,11 @@ export function listPresentOutages({ reports, views, websites, began }: Snapshot
       ? ({ service, pool, isOfPage: true } as const)
       : [],
   )
-  const ofPools = views
-    .flatMap(({ programs = [] }) => programs.flatMap(each => readTree(each, []).pools))
-    .flatMap(pool =>
-      pool.hadClient && hasServer(pool) === 'no'
-        ? pool.services.map(service => ({ service, pool: pool.name }))
-        : [],
-    )
+  const ofPools = listPools(views).flatMap(pool =>
+    pool.hadClient && hasServer(pool) === 'no'
+      ? pool.services.map(service => ({ service, pool: pool.name }))
+      : [],
+  )
   return [...ofRequests, ...ofWebsites, ...ofPools].map(({ service, ...part }) => ({
     kind: 'outage',
     subject: service,

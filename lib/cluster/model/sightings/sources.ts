@@ -2,6 +2,7 @@
 
 import type { TrafficSource } from '../../../balancers/traffic/traffic.ts'
 import { longestLookSeconds } from '../../../balancers/traffic/traffic.ts'
+import { namesOf, orderBy, unique } from '../../../core/lists.ts'
 import { shorten } from '../../../core/text.ts'
 import { isCurrent } from '../../wire/sighting-times.ts'
 import type { Sighting } from '../../wire/sightings.ts'
@@ -10,6 +11,7 @@ import type { Facts } from '../facts.ts'
 import type { Fault } from '../fault.ts'
 import type { Problem } from '../problem.ts'
 import { isBrief } from '../problem.ts'
+import { findOutliers } from '../traffic.ts'
 
 /** A source is lost once it has failed in so many runs. A reload or the rotation of a log only disturbs one. */
 export const minMisses: number = 3
@@ -83,7 +85,7 @@ function assumeStillLost({
 /** Returns the sightings of all sources after this run. Those of other observers stay as they are. */
 export function continueSources(facts: Facts, faults: readonly Fault[]): Sighting[] {
   const { sightings, observer, ended: now } = facts.snapshot
-  const hosts = new Set([...facts.directors, ...facts.realServers].map(({ name }) => name))
+  const hosts = new Set(namesOf([...facts.directors, ...facts.realServers]))
   const earlier: Sighting[] = (sightings?.list ?? []).filter(({ kind }) => kind === 'source')
   const { mine = [], others = [] } = Object.groupBy(earlier, each =>
     each.observer === observer ? 'mine' : 'others',
@@ -95,9 +97,9 @@ export function continueSources(facts: Facts, faults: readonly Fault[]): Sightin
   )
   for (const { sighting } of listFailing(facts))
     if (sighting.observer === observer) own.set(identify(sighting), sighting)
-  const harms: Problem[] = [
-    ...new Set(faults.flatMap(each => (each.isPlanned ? [] : each.harms.map(({ problem }) => problem)))),
-  ]
+  const harms: Problem[] = unique(
+    faults.flatMap(each => (each.isPlanned ? [] : each.harms.map(({ problem }) => problem))),
+  )
   for (const source of facts.evidence.sources.filter(each => each.isReadable && !each.isPartial)) {
     const key: string = identifySource(source)
     const services = new Set(
@@ -124,7 +126,7 @@ export function continueSources(facts: Facts, faults: readonly Fault[]): Sightin
   return [
     ...own.values(),
     ...others.filter(each => isKept(each) || (isService(each.observer) && each.after !== undefined)),
-  ].toSorted((one, other) => Number(isService(other.observer)) - Number(isService(one.observer)))
+  ].toSorted(orderBy(({ observer }) => !isService(observer)))
 }
 
 const maxAlarms: number = 20
@@ -134,12 +136,11 @@ function restsOn({ host, traffic }: Problem, source: HostSource): boolean {
   const shown: readonly TrafficSource[] | undefined = listShown(source)
   if (traffic === undefined) return host === source.host && !isOnlyForTraffic(source)
   if (shown?.includes(traffic.source) === false) return false
-  const { tree, outliers, part, pool } = traffic
+  const { tree, part, pool } = traffic
   // Behind IPVS, only the real servers have logs and counters.
   if (tree.balancer.proxy || (traffic.source !== 'log' && traffic.source !== 'counters'))
     return tree.director === source.host
-  const servers =
-    outliers.length > 0 ? outliers.map(({ server }) => server) : (part?.servers ?? pool?.servers ?? [])
+  const servers = findOutliers(traffic) ?? part?.servers ?? pool?.servers ?? []
   return servers.some(each => each.host === source.host)
 }
 

@@ -1,5 +1,7 @@
 /** When troubles began and ended. Mails need that to wait, and to tell an incident from its traces in the log. */
+
 import { checksum } from '../../../core/checksum.ts'
+import { sumOf } from '../../../core/lists.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import type { Seen, Sighting } from '../../wire/sightings.ts'
 import { doClientsNotice, type Problem } from '../problem.ts'
@@ -64,9 +66,8 @@ export function isInGrace(server: string, { sightings, hasNoStore, grace, ended 
   const own: Sighting[] = sightings.filter(
     ({ kind, subject }) => kind === 'lost server' && subject === server,
   )
-  const lostMs: number = own.reduce(
-    (sum, { first, last, after = last }) => sum + Math.max(0, (last + after) / 2 - Math.max(first, oldest)),
-    0,
+  const lostMs: number = sumOf(own, ({ first, last, after = last }) =>
+    Math.max(0, (last + after) / 2 - Math.max(first, oldest)),
   )
   return own.some(({ after }) => after === undefined) && lostMs < grace * 1000
 }

@@ -1,5 +1,6 @@
 /** Decides how strong the good news may be. Each step up needs more fresh evidence, so a lost source never makes it stronger. */
 
+import { unique } from '../../../core/lists.ts'
 import type { Cluster } from '../cluster.ts'
 import { type Entry, isSuspicious } from '../evidence/evidence.ts'
 import type { Target } from '../fault.ts'
@@ -77,5 +78,5 @@ function listInDowntime({ problems }: Cluster): string[] {
   const names = problems.flatMap(({ about, values }) =>
     values.downtime !== undefined && values.isHeld ? (about.websites ?? `the pool ${values.pool}`) : [],
   )
-  return [...new Set(names)]
+  return unique(names)
 }

@@ -1,6 +1,7 @@
 import { fix } from '../../../core/action.ts'
 import { parseAddress } from '../../../core/address.ts'
 import { parseHost } from '../../../core/endpoint.ts'
+import { unique } from '../../../core/lists.ts'
 import { formatService, type Service } from '../../../core/service.ts'
 import type {
   DescribedInstance,
@@ -76,7 +77,10 @@ export function undescribed(given: SiteDirector): DirectorSource {
  * Gives each director a name and an address. Both are needed to ask it, so they never depend on its description.
  * @param earlier the hosts of an earlier run, whose names stay
  */
-export function nameDirectors(sources: readonly DirectorSource[], earlier: ReadonlySet<string>): Director[] {
+export function nameDirectors(
+  sources: readonly DirectorSource[],
+  earlier: ReadonlySet<string> = new Set(),
+): Director[] {
   const names = chooseNames(sources, earlier)
   return sources.map((source, at) => {
     const { given, copy, description } = source
@@ -94,7 +98,7 @@ export function nameDirectors(sources: readonly DirectorSource[], earlier: Reado
       ...source,
       name,
       address,
-      addresses: [...new Set([address, ...own.filter(each => !isShared(each))])],
+      addresses: unique([address, ...own.filter(each => !isShared(each))]),
     }
   })
 }
@@ -200,8 +204,7 @@ export function listFloating({ vips }: Pick<Site, 'vips'>): FloatingAddress[] {
 
 /** The addresses that move between the directors, by keepalived or by a script. */
 export function listMoving(directors: readonly Pick<Director, 'model'>[], site: Site): string[] {
-  const configured = directors.flatMap(({ model }) => model.instances.flatMap(vipsOf))
-  return [...configured, ...listFloating(site).map(({ address }) => address)]
+  return [...directors.flatMap(listOwnVips), ...listFloating(site).map(({ address }) => address)]
 }
 
 /** Real servers and sorry servers of a block. */
@@ -245,4 +248,9 @@ function digest(text: string): string {
   let hash = 0x811c9dc5
   for (const byte of new TextEncoder().encode(text)) hash = Math.imul(hash ^ byte, 0x01000193)
   return (hash >>> 0).toString(16).padStart(8, '0')
+}
+
+/** The VIPs of all instances of a director. */
+export function listOwnVips({ model }: Pick<Director, 'model'>): string[] {
+  return model.instances.flatMap(vipsOf)
 }

@@ -39,8 +39,7 @@ export async function readCluster<Options extends DirectorsOptions>(
   deadline: Deadline,
 ): Promise<NamedCluster<Options>> {
   const { site: path, cluster } = given
-  if (cluster !== undefined && !clusterName.test(cluster))
-    throw new Refusal(`--cluster: ${quote(cluster)} is not a name of at most 40 letters, digits, _ and -`)
+  validateClusterName(cluster)
   const written = path === undefined ? emptySite : await readSiteFile(path, probes)
   const options = addSiteOptions(given, written)
   const words: readonly TypedDirector[] = await listDirectors(written, options, probes)
@@ -184,4 +183,10 @@ function addLogins(site: Site, words: readonly TypedDirector[]): Site {
       ? site
       : { ...site, [site.transport]: { ...agent, ports, ...(isCommon && { port: first }) } }
   return { ...withPorts, ssh: { ...withPorts.ssh, user } }
+}
+
+/** Throws if the value of --cluster is invalid. */
+export function validateClusterName(cluster: string | undefined): void {
+  if (cluster !== undefined && !clusterName.test(cluster))
+    throw new Refusal(`--cluster: ${quote(cluster)} is not a name of at most 40 letters, digits, _ and -`)
 }

@@ -1,4 +1,5 @@
 import { formatEndpoint } from '../../../core/endpoint.ts'
+import { unique } from '../../../core/lists.ts'
 import type {
   DescribedInstance,
   DescribedModel,
@@ -27,7 +28,7 @@ export async function readCopy(
   const read = await readWhole(files.value)
   if (!read.ok) return read
   const { model, parsed } = read.value
-  const ids = [...new Set(parsed.conditions.keys().map(each => each.replace(/^@\^?/, '')))]
+  const ids = unique(parsed.conditions.keys().map(each => each.replace(/^@\^?/, '')))
   if (given === undefined && ids.length > 0) {
     const id = concludeId(director, ids, files.value.configId)
     return readCopy(path, { ...director, 'config-id': id }, probes, deadline)

@@ -1,4 +1,4 @@
-import { quoteWord } from '../../../core/shell-word.ts'
+import { quoteWords } from '../../../core/shell-word.ts'
 
 /**
  * `status` runs all checks of a host. `history` adds the log of a director, and `describe` asks for its configuration.
@@ -23,12 +23,8 @@ export function agentWords(calls: readonly (readonly string[])[], seconds: numbe
   return [
     ...['--agent', '-t', `${seconds}`],
     ...(since === undefined ? [] : ['--since', `${since}`]),
-    ...calls.flatMap(words => ['--call', joinCall(words)]),
+    ...calls.flatMap(words => ['--call', quoteWords(words)]),
   ]
-}
-
-export function joinCall(words: readonly string[]): string {
-  return words.map(quoteWord).join(' ')
 }
 
 /** The options of check_lvs_cluster for the description of a director. */

@@ -40,8 +40,7 @@ export function checkOf({ check: name }: Call, checks: Checks): Check {
 
 /** The words of the command line after the name of the check. */
 export function wordsOf(call: Call, check: Called): string[] {
-  const mode = modeOf(check, call.mode)
-  return [...(mode === check.modes[0] ? [] : [`--${mode.flag}`]), ...optionWordsOf(call, check)]
+  return [...modeWordsOf(check, modeOf(check, call.mode)), ...optionWordsOf(call, check)]
 }
 
 /**
@@ -122,4 +121,9 @@ export function writeOption(name: string, option: Option, given: Value): string[
     // Attached, a value that begins with a dash does not look like an option.
     option.type === 'maybe' || value.startsWith('-') ? [`--${name}=${value}`] : [bare, value],
   )
+}
+
+/** The flag that selects a mode. The first mode needs none. */
+export function modeWordsOf(check: Called, mode: AnyMode): string[] {
+  return mode === check.modes[0] ? [] : [`--${mode.flag}`]
 }

@@ -1,6 +1,6 @@
 import { configId, noKeepalivedOption } from '../../../checks/config-options.ts'
-import { flag, type Kind, many, single, type Values } from '../../../runtime/cli/option.ts'
-import { file, text } from '../../../runtime/cli/option-types.ts'
+import { flag, type Kind, many, single, type Values, withDefault } from '../../../runtime/cli/option.ts'
+import { file, seconds, text } from '../../../runtime/cli/option-types.ts'
 
 /** `NAME=VALUE` or `NAME VALUE`, in one line. */
 export const sshOption = /^ *[A-Za-z][A-Za-z0-9]*[ =][^\x00-\x1f\x7f]+$/
@@ -64,3 +64,13 @@ export function validateSshOptions(options: DirectorsOptions): string | undefine
   const mayUseSsh: boolean = ssh || site !== undefined || config.some(word => /^ssh:\/\/|\.ya?ml$/.test(word))
   return settings.length > 0 && !mayUseSsh ? '--ssh-option requires --ssh' : undefined
 }
+
+/** --help of status, objects and init. */
+export const helpOption = flag({ short: 'h', help: 'Print this help.', section: 'Common' })
+
+/** --timeout of objects and init. */
+export const commandTimeout = withDefault(seconds(0.1, 3600), '120', {
+  short: 't',
+  help: 'Stop after this time, in seconds.',
+  section: 'Common',
+})

@@ -5,7 +5,12 @@ import { flag, type Kind, many, single, type Values, withDefault } from '../../.
 import { choice, duration, file, integer, seconds, text } from '../../../runtime/cli/option-types.ts'
 import { handoverLine } from '../../wire/handover.ts'
 import { alarmCount, previousResults } from '../../wire/memory.ts'
-import { type DirectorsOptions, directorsOptions, validateSshOptions } from './directors-options.ts'
+import {
+  type DirectorsOptions,
+  directorsOptions,
+  helpOption,
+  validateSshOptions,
+} from './directors-options.ts'
 import { moment } from './moment.ts'
 import { type Generated, readGenerated } from './monitored.ts'
 import { sharedOption } from './sharing.ts'
@@ -318,7 +323,7 @@ export const statusOptions = {
   },
   'use-ipv4': commonOptions['use-ipv4'],
   'use-ipv6': commonOptions['use-ipv6'],
-  help: flag({ short: 'h', help: 'Print this help.', section: 'Common' }),
+  help: helpOption,
 } as const
 
 export type StatusOptions = Values<typeof statusOptions>

@@ -1,4 +1,5 @@
 import { fix, type Hint } from '../../../core/action.ts'
+import { unique } from '../../../core/lists.ts'
 import { nearest } from '../../../core/nearest.ts'
 import { listSome, quote } from '../../../core/text.ts'
 import { explainSystemError } from '../../../probe/system-error.ts'
@@ -37,11 +38,17 @@ export function refuseUnknown(
   known: Iterable<string>,
   hint?: Hint,
 ): void {
-  const all = [...new Set(known)]
+  const all = unique(known)
   const unknown = [...names].find(name => !all.includes(name))
   if (unknown === undefined) return
   if (all.length === 0) throw new Refusal(`${setting}: the cluster has none, so ${unknown} is unknown`, hint)
   const near = nearest(unknown, all)
   const advice = near === undefined ? `expected one of ${listSome(all)}` : `did you mean ${near}?`
   throw new Refusal(`${setting}: the cluster does not have ${unknown}, ${advice}`, hint)
+}
+
+export function refuseWithoutDirector(): Refusal {
+  return new Refusal('no director is given', [
+    fix('Name each director, on the command line or in the site file'),
+  ])
 }

@@ -118,3 +118,14 @@ export function keyForClients({ key, vip, port, isUdpMark }: VirtualService): st
 function setOf<T>(list: readonly T[] | undefined): Set<T> | undefined {
   return list === undefined || list.length === 0 ? undefined : new Set(list)
 }
+
+/** Returns the results of check_vip_service, by the keys of their services. */
+export function groupRequests(
+  { reports }: { readonly reports: readonly Report[] },
+  index: AddressIndex,
+): Map<string | undefined, Report[]> {
+  return Map.groupBy(
+    reports.filter(({ check }) => check === 'check_vip_service'),
+    report => index.serviceOf(report)?.key,
+  )
+}

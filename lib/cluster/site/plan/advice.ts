@@ -1,12 +1,13 @@
 import { stringify } from 'yaml'
 import { familyOf } from '../../../core/address.ts'
 import { formatEndpoint } from '../../../core/endpoint.ts'
+import { unique } from '../../../core/lists.ts'
 import {
   type Director,
   type DirectorSource,
+  listOwnVips,
   nameDirectors,
   type VirtualService,
-  vipsOf,
 } from '../file/directors.ts'
 import type { Site, SiteService } from '../file/site.ts'
 import { guessAddresses } from './dual-stack.ts'
@@ -25,7 +26,7 @@ export function adviseServices(
   site: Site,
 ): Advice[] {
   const idle = listIdleVips(services, directors, site)
-  const vips = directors.flatMap(({ model }) => model.instances.flatMap(vipsOf))
+  const vips = directors.flatMap(listOwnVips)
   const keys = new Set(services.map(({ key }) => key))
   const free = vips.filter(vip => !keys.has(formatEndpoint(vip, 80)))
   const advice = unchecked.map(each => adviseUnchecked(each, free))
@@ -52,7 +53,7 @@ function listIdleVips(
   const fronts = new Set(vips.flatMap(({ address, device }) => (busy.has(address) ? device : [])))
   const hasNat = services.some(({ block }) => block.realServers.some(({ method }) => method === 'NAT'))
   const idle = vips.filter(({ address, device }) => !busy.has(address) && (!hasNat || fronts.has(device)))
-  return [...new Set(idle.map(({ address }) => address))]
+  return unique(idle.map(({ address }) => address))
 }
 
 function adviseVip(vip: string): Advice {
@@ -108,7 +109,6 @@ export function adviseOptions(
     ...(lacks.name && { hostname: 'www.example.com' }),
     ...(lacks.query && { 'query-file': `/etc/lvs-checks/${key.replace(/[^\w.]+/g, '_')}.query` }),
   }
-  const flow = stringify({ ...given, options }, { collectionStyle: 'flow', lineWidth: 0 }).trim()
   const name = given === undefined ? 'Name' : 'Replace their lines to name'
   const reasons = [
     lacks.name &&
@@ -117,7 +117,7 @@ export function adviseOptions(
       `The query was removed from the URLs of these services, because it may contain a token. ${name} a file that contains it, or set url`,
   ]
   const why: string = reasons.filter(Boolean).join('. ')
-  return [{ section: 'services', why, lines: [`${yamlString(key)}: ${flow}`] }]
+  return [{ section: 'services', why, lines: [`${yamlString(key)}: ${flow({ ...given, options })}`] }]
 }
 
 /** Asks whether hosts with one address each are the same. */
@@ -148,9 +148,14 @@ function yamlString(text: string): string {
 
 /** `lvs-checks objects` keeps the names of an earlier run, but check_lvs_cluster does not know them. */
 export function adviseNames(sources: readonly DirectorSource[], directors: readonly Director[]): Advice[] {
-  const usual = nameDirectors(sources, new Set())
+  const usual = nameDirectors(sources)
   if (directors.every(({ name }, at) => name === usual[at]?.name)) return []
   const lines = sources.map(({ given }, at) => `- ${JSON.stringify({ name: directors[at]?.name, ...given })}`)
   const why = 'A downtime of these hosts only counts if the site file has their names'
   return [{ section: 'directors', why, lines }]
+}
+
+/** Writes a value as YAML in one line: `{ check: tcp }`. */
+export function flow(value: unknown): string {
+  return stringify(value, { collectionStyle: 'flow', lineWidth: 0 }).trim()
 }

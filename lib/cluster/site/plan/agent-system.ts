@@ -1,3 +1,4 @@
+import { unique } from '../../../core/lists.ts'
 import { type Family, listSystems } from '../../../core/systems.ts'
 import type { Site } from '../file/site.ts'
 import { findSshUser, setupUser } from '../file/ssh-login.ts'
@@ -15,5 +16,10 @@ export function listAgentUsers({ services }: Plan, site: Site): string[] {
   if (site.nrpe.user !== undefined) return [site.nrpe.user]
   const hosts = new Set<string>(services.flatMap(({ host, command }) => (command === undefined ? [] : host)))
   const users = [...hosts].flatMap(host => listSystems(systemOf(host, site)).map(({ nrpe }) => nrpe.user))
-  return [...new Set(users)].sort()
+  return unique(users).sort()
+}
+
+/** The names of the directors and real servers. */
+export function listAgentHosts({ hosts }: Plan): string[] {
+  return hosts.flatMap(({ kind, name }) => (kind === 'VIP' ? [] : name))
 }

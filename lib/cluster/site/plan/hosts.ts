@@ -2,6 +2,7 @@ import { proxyOptions } from '../../../checks/vip-service/options.ts'
 import { fix } from '../../../core/action.ts'
 import { familyOf, isOfLoopback, parseAddress } from '../../../core/address.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
+import { namesOf } from '../../../core/lists.ts'
 import { findOwnServers } from '../../../parsers/keepalived/own-servers.ts'
 import { gatewaysOf } from '../../../simulation/ipvs/gateways.ts'
 import { type Director, listMoving, serversOf, type VirtualService } from '../file/directors.ts'
@@ -86,7 +87,7 @@ export function listVips(
   site: Site,
 ): string[] {
   const balanced = services.flatMap(({ service }) => (service.kind === 'address' ? service.address : []))
-  const asked = services.flatMap(each => endpointOf(each, site.services[each.key])?.vip ?? [])
+  const asked = services.flatMap(each => findAskedVip(each, site) ?? [])
   // If the directors lose a VIP by mistake, its clients get no answer.
   const named = [...indexVips(site)].flatMap(([key, { ping = true }]) =>
     ping && parseAddress(key) ? key : [],
@@ -107,7 +108,7 @@ export function listInnerGateways(
   services: readonly VirtualService[],
   site: Site,
 ): Set<string> {
-  const used = new Set(services.map(each => endpointOf(each, site.services[each.key])?.vip))
+  const used = new Set(services.map(each => findAskedVip(each, site)))
   // A firewall mark without an address may stand for any VIP.
   if (used.has(undefined)) return new Set()
   const settings = indexVips(site)
@@ -170,14 +171,14 @@ export function planHosts(
     call,
     exists: site['existing-hosts'].includes(name),
   })
-  const parents = directors.map(({ name }) => name)
+  const parents = namesOf(directors)
   const direct = new Set(
     services
       .flatMap(({ block }) => serversOf(block))
       .flatMap(({ method, address }) => (method === 'NAT' ? [] : address)),
   )
   const settings = indexVips(site)
-  const byVip = Map.groupBy(services, each => endpointOf(each, site.services[each.key])?.vip)
+  const byVip = Map.groupBy(services, each => findAskedVip(each, site))
   const hosts = [
     ...directors.map(({ name, address, addresses, given }) => ({
       ...host('director', name, addresses, [], {
@@ -221,4 +222,9 @@ export function planHosts(
           : [fix('Give one of them another name in the site file')],
       )
   return hosts
+}
+
+/** The VIP at which the checks ask a service. For a firewall mark, the site file names it. */
+function findAskedVip(service: VirtualService, { services }: Site): string | undefined {
+  return endpointOf(service, services[service.key])?.vip
 }

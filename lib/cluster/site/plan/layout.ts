@@ -1,7 +1,9 @@
+import { unique } from '../../../core/lists.ts'
 import { formatService } from '../../../core/service.ts'
 import type { DescribedModel, DescribedVirtualServer } from '../../../parsers/keepalived/configuration.ts'
 import { listAllServers, servicesOf } from '../../../parsers/keepalived/services.ts'
 import type { ConfiguredInstance, ConfiguredServer, Layout, VirtualService } from '../../wire/layout.ts'
+import { vipsOf } from '../file/directors.ts'
 
 const serviceLimit = 20_000
 
@@ -72,9 +74,9 @@ export function listConfiguredInstances({ instances, syncGroups }: DescribedMode
     ]
     return {
       name: instance.name,
-      vips: instance.vips.map(({ address }) => address),
-      interfaces: [...new Set(interfaces)],
-      trackers: [...new Set(tracking.flatMap(({ trackScripts }) => trackScripts.map(({ value }) => value)))],
+      vips: vipsOf(instance),
+      interfaces: unique(interfaces),
+      trackers: unique(tracking.flatMap(({ trackScripts }) => trackScripts.map(({ value }) => value))),
     }
   })
 }

@@ -1,5 +1,6 @@
 import { familyOf, isOfLoopback } from '../../../core/address.ts'
 import { formatEndpoint } from '../../../core/endpoint.ts'
+import { unique } from '../../../core/lists.ts'
 import { isWildcard } from '../../../parsers/host/socket.ts'
 
 /** A TCP socket of a director. */
@@ -44,7 +45,7 @@ export function listLocalPorts(
   return vips.flatMap(vip => {
     const bound: Set<number> = portsAt(vip)
     const others: number[] = balanced.has(vip) ? [] : [...everywhere[familyOf(vip)]].filter(mayServeClients)
-    return [...new Set([...bound, ...others])]
+    return unique([...bound, ...others])
       .toSorted((one, other) => one - other)
       .map(port => ({ vip, port, isBound: bound.has(port) }))
   })

@@ -2,10 +2,10 @@ import { familyOf } from '../../../core/address.ts'
 import {
   type Director,
   type DirectorSource,
+  listOwnVips,
   listVirtualServices,
   nameDirectors,
   type VirtualService,
-  vipsOf,
 } from '../file/directors.ts'
 import { toSiteKey } from '../file/service-key.ts'
 import type { Site } from '../file/site.ts'
@@ -37,7 +37,7 @@ export function addLocalCalls(
     const isAsked = given?.['ask-real-servers'] !== false && call?.options['no-reply-needed'] === undefined
     return { ...endpoint, key: service.key, call: isAsked ? call : undefined }
   })
-  const vipsBy = new Map(directors.map(each => [each, new Set(each.model.instances.flatMap(vipsOf))]))
+  const vipsBy = new Map(directors.map(each => [each, new Set(listOwnVips(each))]))
   // Of three directors, only two may share a VIP.
   const mayHold = (director: Director, vip: string): boolean =>
     vipsBy.get(director)?.has(vip) === true ||
@@ -88,12 +88,12 @@ export function listBoundPorts(sources: readonly DirectorSource[]): string[][] {
   const proxied = sources.flatMap(
     ({ model, description }) => (model.virtualServers.length === 0 && description?.proxied) || [],
   )
-  return sources.map(({ model }) => listBoundServices(model.instances.flatMap(vipsOf), listeners, proxied))
+  return sources.map(each => listBoundServices(listOwnVips(each), listeners, proxied))
 }
 
 /** Lets the agents check these services. No request is sent, because its form is unknown. */
 export function addBoundServices(plan: Plan, sources: readonly DirectorSource[], site: Site): Plan {
-  const balanced = listVirtualServices(nameDirectors(sources, new Set()))
+  const balanced = listVirtualServices(nameDirectors(sources))
   const bound = listBoundPorts(sources)
   const hosts = plan.hosts.map((host, at) => {
     const source = sources[at]

@@ -1,4 +1,5 @@
 import { fix } from '../../../core/action.ts'
+import { namesOf } from '../../../core/lists.ts'
 import { findOwnServers } from '../../../parsers/keepalived/own-servers.ts'
 import {
   type DirectorSource,
@@ -10,7 +11,7 @@ import {
 import type { Site } from '../file/site.ts'
 import { describeSkippedOptions } from '../file/site-options.ts'
 import { type Call, dropSwitchedOff } from '../options/call.ts'
-import { Refusal } from '../options/refusal.ts'
+import { Refusal, refuseWithoutDirector } from '../options/refusal.ts'
 import { adviseJoins, adviseNames, adviseOptions, adviseServices } from './advice.ts'
 import { planAlarms, planFailover } from './cluster-services.ts'
 import { withFirewall } from './firewall.ts'
@@ -53,10 +54,7 @@ export function makePlan(
   earlier: ReadonlySet<string> = new Set(),
   isForRun = false,
 ): Plan {
-  if (sources.length === 0)
-    throw new Refusal('no director is given', [
-      fix('Name each director, on the command line or in the site file'),
-    ])
+  if (sources.length === 0) throw refuseWithoutDirector()
   refuseOtherProtocol(site)
   const directors = nameDirectors(sources, earlier)
   const balanced = listVirtualServices(directors)
@@ -240,7 +238,7 @@ function listGroups(
 
 function refuseDuplicates(services: readonly PlanService[]): void {
   for (const [host, own] of Map.groupBy(services, service => service.host)) {
-    const names = own.map(({ name }) => name)
+    const names = namesOf(own)
     const duplicate = names.find((name, at) => names.indexOf(name) < at)
     if (duplicate !== undefined)
       throw new Refusal(`two services of ${host} have the same name, ${duplicate}`, [

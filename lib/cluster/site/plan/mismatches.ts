@@ -1,6 +1,7 @@
 import { fix, type Hint, look } from '../../../core/action.ts'
 import { parseAddress } from '../../../core/address.ts'
 import { formatEndpoint } from '../../../core/endpoint.ts'
+import { namesOf, unique } from '../../../core/lists.ts'
 import { advise } from '../../../core/nearest.ts'
 import { plural, quote, withVerb } from '../../../core/text.ts'
 import { listAllServers } from '../../../parsers/keepalived/services.ts'
@@ -49,7 +50,7 @@ export function findMismatches(
       ? mismatch
       : { ...mismatch, refusal: new Refusal(mismatch.refusal.message, hint), mayFloat: true }
   const namedServers = toAddresses(Object.values(site['real-servers']).flat())
-  const hostNames = hosts.map(({ name }) => name)
+  const hostNames = namesOf(hosts)
   const serverNames = hosts.flatMap(each =>
     each.kind === 'real server' ? [each.name, ...each.addresses] : [],
   )
@@ -105,7 +106,7 @@ function refuseUnknownServices(
 /** Refuses a floating address that keepalived moves itself, or whose instance is not clear. */
 function refuseUnclearFloating(directors: readonly Director[], site: Site): void {
   const instances = directors.flatMap(({ model }) => model.instances)
-  const names = instances.map(({ name }) => name)
+  const names = namesOf(instances)
   for (const { address, instance } of listFloating(site)) {
     const owner = instances.find(each => vipsOf(each).includes(address))
     if (owner !== undefined)
@@ -146,7 +147,7 @@ function refuseUnknownPreferences(
   const trackers = candidates.flatMap(each => each?.conduct?.watches ?? each?.trackers ?? [])
   const unknown = names.find(each => !trackers.some(({ name }) => name === each))
   if (unknown === undefined) return
-  const weighted = [...new Set(trackers.flatMap(({ name, weight }) => (weight === 0 ? [] : name)))]
+  const weighted = unique(trackers.flatMap(({ name, weight }) => (weight === 0 ? [] : name)))
   const advice = weighted.length === 0 ? '' : `, ${advise(unknown, weighted)}`
   throw new Refusal(`${setting}: no director tracks ${quote(unknown)}${advice}`, [
     fix('Use the name that the tracker has in keepalived.conf, or remove this preference'),
@@ -160,7 +161,7 @@ function refuseUnknownScripts(
 ): void {
   if (scripts.length === 0 || directors.some(each => !each.description && !each.copy)) return
   const blocks = directors.flatMap(({ model }) => [...model.instances, ...model.syncGroups])
-  const tracked = [...new Set(blocks.flatMap(({ trackScripts }) => trackScripts.map(({ value }) => value)))]
+  const tracked = unique(blocks.flatMap(({ trackScripts }) => trackScripts.map(({ value }) => value)))
   const unknown = scripts.find(each => !tracked.includes(each))
   if (unknown === undefined) return
   const advice = tracked.length === 0 ? '' : `, ${advise(unknown, tracked)}`

@@ -17,7 +17,7 @@ import type {
   PageRequest,
   VirtualService,
 } from '../../wire/layout.ts'
-import { type DirectorSource, listFloating, vipsOf } from '../file/directors.ts'
+import { type DirectorSource, listFloating, listOwnVips } from '../file/directors.ts'
 import { parseSiteKey, toSiteKey } from '../file/service-key.ts'
 import type { Site } from '../file/site.ts'
 import type { Call } from '../options/call.ts'
@@ -45,7 +45,7 @@ export function describeCluster(plan: Plan, sources: readonly DirectorSource[], 
     const mark = { ...service, vip: given.address, port: given.port }
     return usesUdp(given) ? { ...mark, isUdpMark: true as const } : mark
   })
-  const configured = new Set(models.flatMap(model => model.instances.flatMap(vipsOf)))
+  const configured = new Set(sources.flatMap(listOwnVips))
   const floating = listFloating(site).filter(({ address }) => !configured.has(address))
   return {
     name: plan.cluster,

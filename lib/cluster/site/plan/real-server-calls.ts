@@ -1,6 +1,7 @@
 import { targetsOfModel } from '../../../checks/lvs-realserver/expected/targets.ts'
 import type { Target } from '../../../checks/lvs-realserver/facts.ts'
 import { familyOf } from '../../../core/address.ts'
+import { unique } from '../../../core/lists.ts'
 import { isInSubnet } from '../../../core/subnet.ts'
 import type { DescribedModel } from '../../../parsers/keepalived/configuration.ts'
 import { listAllServers } from '../../../parsers/keepalived/services.ts'
@@ -79,8 +80,4 @@ function gatewaysOf(rips: readonly string[], models: readonly DescribedModel[]):
 
 function formatPort({ protocol, port }: NonNullable<Target['service']>): string {
   return protocol === 'TCP' ? `${port}` : `${port}/${protocol.toLowerCase()}`
-}
-
-function unique(items: readonly string[]): string[] {
-  return [...new Set(items)]
 }

@@ -2,7 +2,7 @@ import * as z from 'zod'
 import { address, configurationSchema, path, port, word } from '../../../parsers/keepalived/configuration.ts'
 import { list, type TypeOf } from '../../../parsers/schema.ts'
 import type { Outline } from '../../../simulation/reload/outline.ts'
-import { actions, flag, managerSchema, text } from '../fields.ts'
+import { actions, flag, lenient, managerSchema, text } from '../fields.ts'
 import { mostListed } from './most-listed.ts'
 
 /** A later agent may add keys. Any other change needs a new number. */
@@ -39,7 +39,7 @@ export const sentSchema = z.object({
   /** With `no`: how to reload it, unless it is keepalived.service. */
   manager: managerSchema,
   /** With `no`: keepalived has refused them. `setting`: it cannot change one at a reload. `test`: reload_check_config. */
-  refusedFor: z.enum(['setting', 'test']).optional().catch(undefined),
+  refusedFor: lenient(z.enum(['setting', 'test'])),
   /** The director describes only its IPVS table. `no trace`: it has no process, enabled unit or configuration of keepalived. */
   withoutKeepalived: z.enum(['as declared', 'no trace']).optional().catch('as declared'),
   hostName: word,
@@ -53,12 +53,12 @@ export const sentSchema = z.object({
    * The ports at which its proxy has no website for a request without a name, each with the name or the path of one that it has.
    * Without both, the port has no website at all, as one for statistics. Absent before 0.12.0.
    */
-  withoutDefault: list(
-    z.object({ address: address.optional(), port, name: word.optional(), path: word.optional() }),
-    mostListed.listening,
-  )
-    .optional()
-    .catch(undefined),
+  withoutDefault: lenient(
+    list(
+      z.object({ address: address.optional(), port, name: word.optional(), path: word.optional() }),
+      mostListed.listening,
+    ),
+  ),
   /** As withoutSecrets() returns it. `global.version` is the version of its keepalived. */
   model: configurationSchema,
   /** Those in the network namespace of its keepalived. Absent if they are unknown or too many, and before 0.10.0. */

@@ -2,7 +2,7 @@ import { realpathSync, statSync } from 'node:fs'
 import { relative } from 'node:path'
 import { quotePath, Refusal, refuseAfter } from '../../../cluster/site/options/refusal.ts'
 import { fix } from '../../../core/action.ts'
-import { quoteWord } from '../../../core/shell-word.ts'
+import { quoteWord, quoteWords } from '../../../core/shell-word.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { codeOf } from '../../../probe/system-error.ts'
 import { lockFolder } from './lock.ts'
@@ -75,7 +75,7 @@ function blameCopies(error: unknown, { copies }: Survey): never {
   if (!(error instanceof Refusal) || error.hint !== undefined || copies.length === 0) throw error
   const hint = [
     fix('An earlier run has made the same files in another place'),
-    fix('Remove them', `rm ${copies.map(quoteWord).join(' ')}`),
+    fix('Remove them', `rm ${quoteWords(copies)}`),
   ]
   throw new Refusal(error.message, hint, error.details)
 }

@@ -1,6 +1,6 @@
 import { Refusal } from '../../../cluster/site/options/refusal.ts'
 import { fix } from '../../../core/action.ts'
-import { quoteWord } from '../../../core/shell-word.ts'
+import { quoteWords } from '../../../core/shell-word.ts'
 import { clean, shorten } from '../../../core/text.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { type CommandResult, findProgram, runCommand } from '../../../probe/programs/command.ts'
@@ -37,7 +37,7 @@ export function isInstalled(program: string): boolean {
 }
 
 export function commandLine(...words: readonly string[]): string {
-  return words.map(quoteWord).join(' ')
+  return quoteWords(words)
 }
 
 /** Runs the program that verifies. */

@@ -1,4 +1,4 @@
-import { quoteWord } from '../../../core/shell-word.ts'
+import { quoteWord, quoteWords } from '../../../core/shell-word.ts'
 import { quote } from '../../../core/text.ts'
 
 /**
@@ -65,7 +65,7 @@ export const nrpeLineBytes = 2046
 /** The part after `command[NAME]=` in a file of NRPE, which passes it to `/bin/sh -c`. */
 export function nrpeLine(words: readonly string[]): string {
   for (const word of words) refuseControl(word, 'an NRPE command')
-  return macroFree(words.map(quoteWord).join(' '))
+  return macroFree(quoteWords(words))
 }
 
 function refuseControl(text: string, where: string): void {

@@ -1,3 +1,4 @@
+import { modeWordsOf } from '../../../cluster/site/options/call.ts'
 import type { AnyMode, Check } from '../../../runtime/check.ts'
 import { commonOptionsBeside } from '../../../runtime/cli/common.ts'
 import { helpOf } from '../../../runtime/cli/help.ts'
@@ -47,10 +48,8 @@ export function renderSomeIcingaCommands(
 }
 
 function renderCommand(check: Check, mode: AnyMode, nameOf: (name: string) => string): string {
-  const words = [
-    `PluginDir + ${icingaString(`/${check.name}`)}`,
-    ...(mode === check.modes[0] ? [] : [icingaString(`--${mode.flag}`)]),
-  ]
+  const flags: string[] = modeWordsOf(check, mode).map(icingaString)
+  const words = [`PluginDir + ${icingaString(`/${check.name}`)}`, ...flags]
   const table: Table = { ...mode.options, ...commonOptionsBeside([mode]) }
   const options = Object.entries(table).filter(([name]) => !unused.includes(name))
   const variableOf = (name: string): string => icingaVariable(check, mode.flag, name)
@@ -71,7 +70,7 @@ function renderCommand(check: Check, mode: AnyMode, nameOf: (name: string) => st
     '',
     `  vars.ifw_api_command = ${icingaString(check.name)}`,
     '  vars.ifw_api_arguments = {',
-    ...(mode === check.modes[0] ? [] : [`    ${icingaString(`--${mode.flag}`)} = { set_if = true }`]),
+    ...flags.map(flag => `    ${flag} = { set_if = true }`),
     ...options.flatMap(([name, option]) => renderApiArgument(name, option, variableOf(name))),
     '  }',
     ...(address === undefined ? [] : ['', `  vars.${variableOf(address)} = "$check_address$"`]),

@@ -1,6 +1,8 @@
 import type { Site } from '../../../cluster/site/file/site.ts'
+import { listAgentHosts } from '../../../cluster/site/plan/agent-system.ts'
 import type { Plan, PlanQuestion, PlanReminder, PlanService } from '../../../cluster/site/plan/plan.ts'
 import { memoryLabel, receiptLabel } from '../../../cluster/wire/memory.ts'
+import { namesOf } from '../../../core/lists.ts'
 import { assign, literal, object } from './icinga2-syntax.ts'
 
 /** The value of `--previous`. Icinga computes it before each check. */
@@ -8,7 +10,7 @@ export function renderPrevious({ services }: PlanQuestion): string[] {
   const [{ host = '' } = {}] = services
   return [
     'vars.lvs_cluster_previous = {{',
-    `  var all = ${literal(services.map(({ name }) => name))}.map(name => get_service(${literal(host)}, name))`,
+    `  var all = ${literal(namesOf(services))}.map(name => get_service(${literal(host)}, name))`,
     '  var main = all[0]',
     '  var isHeldBack = main.acknowledgement != 0 && main.acknowledgement_last_change < main.last_hard_state_change',
     '  var states = [ "OK", "WARNING", "CRITICAL", "UNKNOWN" ]',
@@ -34,12 +36,11 @@ export function renderPrevious({ services }: PlanQuestion): string[] {
 }
 
 /** The value of `--downtimes`. A satellite may not know a host of another zone. */
-export function renderDowntimes({ hosts, cluster }: Plan, command: 'lvs_cluster' | 'lvs_failover'): string[] {
-  const names = hosts.flatMap(({ kind, name }) => (kind === 'VIP' ? [] : name))
+export function renderDowntimes(plan: Plan, command: 'lvs_cluster' | 'lvs_failover'): string[] {
   return [
     `vars.${command}_downtimes = {{`,
-    `  var hosts = ${literal(names)}.map(get_host).filter(each => each && each.downtime_depth > 0)`,
-    `  hosts += get_objects(Host).filter(each => each.downtime_depth > 0 && each.vars.lvs_back_end_of == ${literal(cluster)})`,
+    `  var hosts = ${literal(listAgentHosts(plan))}.map(get_host).filter(each => each && each.downtime_depth > 0)`,
+    `  hosts += get_objects(Host).filter(each => each.downtime_depth > 0 && each.vars.lvs_back_end_of == ${literal(plan.cluster)})`,
     '  if (hosts) { return hosts.map(each => "1").join(",") + " " + hosts.map(each => each.name).join(",") }',
     '}}',
   ]

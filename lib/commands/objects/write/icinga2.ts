@@ -4,6 +4,7 @@ import { type Call, type Checks, checkOf } from '../../../cluster/site/options/c
 import { type Sharing, writeSharing } from '../../../cluster/site/options/sharing.ts'
 import type { Plan, PlanHost, PlanService } from '../../../cluster/site/plan/plan.ts'
 import { familyOf } from '../../../core/address.ts'
+import { namesOf } from '../../../core/lists.ts'
 import { icingaCommandName, icingaVariable, icingaVariables, ownCommandName } from './command-names.ts'
 import { icingaString, macroFree } from './escape.ts'
 import {
@@ -85,7 +86,7 @@ function renderWhole(whole: PlanService, plan: Plan, site: Site, checks: Checks)
 export function renderZone({ icinga2, cluster }: Site): string | undefined {
   if (icinga2 === undefined || icinga2.satellites.length === 0) return undefined
   const { zone, parent, satellites } = icinga2
-  const names = satellites.map(({ name }) => name)
+  const names = namesOf(satellites)
   return `${[
     ...satellites.map(({ name, address, port }) =>
       object(

@@ -1,4 +1,5 @@
 import type { Site } from '../../../cluster/site/file/site.ts'
+import { namesOf, unique } from '../../../core/lists.ts'
 
 /** An address of `contacts.mail`, and the name of its contact. */
 export interface MailContact {
@@ -7,13 +8,13 @@ export interface MailContact {
 }
 
 export function listMailContacts({ cluster, contacts }: Site): MailContact[] {
-  return [...new Set(contacts?.mail)].map(address => ({ name: `lvs-${cluster}-${address}`, address }))
+  return unique(contacts?.mail).map(address => ({ name: `lvs-${cluster}-${address}`, address }))
 }
 
 /** The site in which these contacts are among the users. */
 export function addMailContacts(site: Site): Site {
   const { contacts } = site
   if (contacts === undefined) return site
-  const users: string[] = [...contacts.users, ...listMailContacts(site).map(({ name }) => name)]
+  const users: string[] = [...contacts.users, ...namesOf(listMailContacts(site))]
   return { ...site, contacts: { ...contacts, users } }
 }

@@ -1,3 +1,4 @@
+import { modeWordsOf } from '../../../cluster/site/options/call.ts'
 import type { AnyMode, Check } from '../../../runtime/check.ts'
 import type { Table } from '../../../runtime/cli/option.ts'
 import { describeCommand } from './command-comment.ts'
@@ -33,7 +34,7 @@ function renderCommand(check: Check, mode: AnyMode, nameOf: (name: string) => st
   const address = addressOption(mode.options)
   const words = [
     `$USER1$/${check.name}`,
-    ...(mode === check.modes[0] ? [] : [`--${mode.flag}`]),
+    ...modeWordsOf(check, mode),
     ...(address === undefined ? [] : [`-${mode.options[address]?.short}`, "'$HOSTADDRESS$'"]),
     '$ARG1$',
   ]

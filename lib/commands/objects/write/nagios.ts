@@ -2,6 +2,7 @@ import type { Site } from '../../../cluster/site/file/site.ts'
 import { narrowToHost } from '../../../cluster/site/file/ssh-login.ts'
 import { type Call, type Checks, checkOf, modeOf, optionWordsOf } from '../../../cluster/site/options/call.ts'
 import { writeSharing } from '../../../cluster/site/options/sharing.ts'
+import { listAgentHosts } from '../../../cluster/site/plan/agent-system.ts'
 import type {
   Plan,
   PlanHost,
@@ -70,7 +71,7 @@ function renderWhole(service: PlanService, plan: Plan, site: Site, checks: Check
   const group = {
     hostgroup_name: `lvs-${cluster}-servers`,
     alias: `LVS ${cluster}: directors and real servers`,
-    members: plan.hosts.flatMap(({ kind, name }) => (kind === 'VIP' ? [] : name)).join(','),
+    members: listAgentHosts(plan).join(','),
   }
   const downtimes = `--downtimes '$HOSTDOWNTIME:${group.hostgroup_name}:,$ $HOSTNAME:${group.hostgroup_name}:,$'`
   const render = (each: PlanService | undefined, more: Directives, macros: readonly string[]): string[] =>

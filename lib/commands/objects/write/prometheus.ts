@@ -3,7 +3,7 @@ import type { Site } from '../../../cluster/site/file/site.ts'
 import { siteFolder } from '../../../cluster/site/file/site-folder.ts'
 import { type Call, writeOption } from '../../../cluster/site/options/call.ts'
 import { type StatusOptions, statusOptions } from '../../../cluster/site/options/options.ts'
-import { quoteWord } from '../../../core/shell-word.ts'
+import { quoteWord, quoteWords } from '../../../core/shell-word.ts'
 import { quote } from '../../../core/text.ts'
 import { type GeneratedFile, usualTextfileFolder } from '../files.ts'
 import { findPace, type Pace } from './prometheus-pace.ts'
@@ -22,7 +22,7 @@ export function renderPrometheusFiles(
 ): GeneratedFile[] {
   const { cluster } = site
   const [pace, unit] = [findPace(site), nameUnit(cluster)]
-  const status = ['lvs-checks', 'status', ...writeWords(options)].map(quoteWord).join(' ')
+  const status = quoteWords(['lvs-checks', 'status', ...writeWords(options)])
   // The metrics must keep their label if the site file becomes unreadable.
   const words = writeWords({ ...options, cluster, certificates: 'ignore' })
   return [

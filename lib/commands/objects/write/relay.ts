@@ -3,7 +3,7 @@ import { findOwnPort, findSshPort } from '../../../cluster/site/file/ssh-login.t
 import { type Call, type Checks, checkOf, wordsOf } from '../../../cluster/site/options/call.ts'
 import type { Plan, PlanService } from '../../../cluster/site/plan/plan.ts'
 import { formatEndpoint } from '../../../core/endpoint.ts'
-import { quoteWord } from '../../../core/shell-word.ts'
+import { quoteWords } from '../../../core/shell-word.ts'
 
 /** Returns a function that finds the call of a service on the monitoring host. It returns undefined if check_nrpe makes the call. */
 export function chooseCalls(
@@ -36,7 +36,7 @@ export function chooseCalls(
       ...(isSsh && settings.length > 0 && { 'ssh-option': settings }),
       ...(!isSsh && { nrpe: `${command}`, ...(program !== undefined && { 'check-nrpe': program }) }),
       timeout: `${site[site.transport].timeout}`,
-      ...(words && { call: words.map(quoteWord).join(' ') }),
+      ...(words && { call: quoteWords(words) }),
     }
     return { check: 'check_lvs_cluster', mode: 'relay', options }
   }

@@ -10,6 +10,7 @@ import type { Snapshot } from '../../../cluster/wire/look.ts'
 import type { SavedLook } from '../../../cluster/wire/saved-look.ts'
 import { type Hint, look as lookAt } from '../../../core/action.ts'
 import { formatTime } from '../../../core/days.ts'
+import { orderBy } from '../../../core/lists.ts'
 import { severity } from '../../../core/state.ts'
 import {
   describeGap,
@@ -83,8 +84,10 @@ function choosePeriod(cluster: RecordedCluster, { from, to }: Span): PlacedPerio
   })
   const rank = ({ state }: Period) => severity(state === 'PLANNED' ? 'advice' : state)
   return (exact.length > 0 ? exact : possible).sort(
-    ({ period: one }, { period: other }) =>
-      rank(one) - rank(other) || measureDistance(one, from) - measureDistance(other, from),
+    orderBy(
+      ({ period }) => rank(period),
+      ({ period }) => measureDistance(period, from),
+    ),
   )[0]
 }
 
@@ -107,7 +110,7 @@ async function explainLook(
     .filter(
       each => hasFault(each) && each.verdict !== period.verdict && measureDistance(each, span.from) < reach,
     )
-    .sort((one, other) => measureDistance(one, span.from) - measureDistance(other, span.from))
+    .sort(orderBy(each => measureDistance(each, span.from)))
   const isRepeated = history.periods.some(
     (each, at) =>
       each.start < span.to && span.from <= (history.periods[at - 1]?.end ?? 0) && isSetBack(history, at),

@@ -17,6 +17,7 @@ import { readSavedLook } from '../../../cluster/wire/saved-look.ts'
 import { type Action, fix } from '../../../core/action.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
 import { formatSize } from '../../../core/limits.ts'
+import { namesOf, orderBy, sumOf, unique } from '../../../core/lists.ts'
 import { advise } from '../../../core/nearest.ts'
 import { joinWords, quote } from '../../../core/text.ts'
 import type { Store } from '../../../probe/files/store.ts'
@@ -79,16 +80,17 @@ export async function findRecorded(
   for (const [key, histories] of byKey)
     if (own === undefined || key === own || !byKey.has(own))
       all.push({ key, histories, name: (await readName(histories)) ?? nameAfterKey(key) })
-  const names = [...new Set(all.map(({ name }) => name))].sort()
+  const names = unique(namesOf(all)).sort()
   if (own !== undefined && !byKey.has(own))
     throw new Refusal(
       `no history was found for ${quote(options.site ?? options.config.join(' '), 300)}, only for ${joinWords(names)}`,
       [fix('Use --cluster NAME instead'), getHistory],
     )
   const cluster = own === undefined ? options.cluster : undefined
-  const chosen = [all.filter(({ name }) => name === (cluster ?? name))]
-    .concat([all.filter(({ key }) => nameAfterKey(key) === cluster)])
-    .find(({ length }) => length > 0)
+  const chosen = [
+    all.filter(({ name }) => name === (cluster ?? name)),
+    all.filter(({ key }) => nameAfterKey(key) === cluster),
+  ].find(({ length }) => length > 0)
   if (chosen === undefined)
     throw new Refusal(
       `--cluster: no history was found for ${quote(cluster ?? '')}, ${advise(cluster ?? '', names)}`,
@@ -118,7 +120,7 @@ async function listHistories(store: Store): Promise<History[]> {
     // Two runs at once may exceed the limits for a moment.
     let bytes = 0
     const beyond = periods.findLastIndex(({ looks }) => {
-      bytes += looks.reduce((sum, each) => sum + Math.min(each.bytes, historyLimits.look), 0)
+      bytes += sumOf(looks, each => Math.min(each.bytes, historyLimits.look))
       return bytes > 2 * historyLimits.bytes
     })
     const kept = periods.slice(beyond + 1).slice(-historyLimits.looks)
@@ -150,7 +152,7 @@ export async function readLook(
   time: number,
 ): Promise<Snapshot | string> {
   const problems: string[] = []
-  const nearest = looks.toSorted((one, other) => Math.abs(one.time - time) - Math.abs(other.time - time))
+  const nearest = looks.toSorted(orderBy(each => Math.abs(each.time - time)))
   for (const { name, time: own } of nearest.slice(0, 2)) {
     const text = await openStored('history', name, { store }).load()
     const read =

@@ -1,6 +1,6 @@
 /** `--history`: the incidents of each cluster. */
 
-import { describeEdit, publishDifference } from '../../../cluster/model/settings/words.ts'
+import { describeEdit, publishDifference, writeTime } from '../../../cluster/model/settings/words.ts'
 import type { ClusterOptions, StatusOptions } from '../../../cluster/site/options/options.ts'
 import { describeAge, formatTime } from '../../../core/days.ts'
 import { paint, renderFacts } from '../../../core/render.ts'
@@ -124,22 +124,21 @@ function renderBlank({ gap, start, end }: Blank): string {
 }
 
 function describeList({ cluster, history, start, end, events, edits }: Listed): object {
-  const write = (time: number | undefined) => (time === undefined ? undefined : new Date(time).toISOString())
   return {
     cluster: cluster.name,
     recorder: history.recorder,
-    start: write(start),
-    end: write(end),
+    start: writeTime(start),
+    end: writeTime(end),
     incidents: events.filter(isIncident).map(({ key: _, worstLook, ...each }) => ({
       ...each,
-      start: write(each.start),
-      lastSeen: write(each.lastSeen),
-      end: write(each.end),
+      start: writeTime(each.start),
+      lastSeen: writeTime(each.lastSeen),
+      end: writeTime(each.end),
       command: writeCommandAt(cluster, worstLook),
     })),
     changes: edits.flatMap(({ changes }) => changes.map(publishDifference)),
     gaps: events.flatMap(each =>
-      isIncident(each) ? [] : { reason: each.gap, start: write(each.start), end: write(each.end) },
+      isIncident(each) ? [] : { reason: each.gap, start: writeTime(each.start), end: writeTime(each.end) },
     ),
   }
 }

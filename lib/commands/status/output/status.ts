@@ -6,6 +6,7 @@ import { type Line, listTexts, makeLines } from '../../../cluster/tell/words/bud
 import { makeTimeline, type Timeline } from '../../../cluster/tell/words/timeline.ts'
 import type { Snapshot } from '../../../cluster/wire/look.ts'
 import type { SavedLook } from '../../../cluster/wire/saved-look.ts'
+import { unique } from '../../../core/lists.ts'
 import { severity } from '../../../core/state.ts'
 import { drawPicture, type Picture } from '../picture/picture.ts'
 
@@ -52,7 +53,7 @@ function addNotes<Whole extends Summary>(summary: Whole, more: readonly Line[]):
 
 /** The sentences of the checks behind a cause, each once. */
 export function listEvidence({ alike, consequences }: Fault, { cluster }: Summary): string[] {
-  return [...new Set([...alike, ...consequences].map(each => describeProblem(each, cluster)))]
+  return unique([...alike, ...consequences].map(each => describeProblem(each, cluster)))
 }
 
 export function makeAnswer({ look, others, remarks = [], since }: SavedLook): StatusResult {

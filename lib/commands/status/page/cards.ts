@@ -1,7 +1,9 @@
 /** The card of a service, with its websites and servers. */
+
 import type { Service } from '../../../cluster/model/parts.ts'
 import type { Rates } from '../../../cluster/tell/rates.ts'
 import { abbreviateRates } from '../../../cluster/tell/words/rates.ts'
+import { namesOf } from '../../../core/lists.ts'
 import { listSome } from '../../../core/text.ts'
 import { describeMark, describeRoute, type FoldedService, type FoldedWebsite } from '../picture/fold.ts'
 import type { FaultMark } from '../picture/marks.ts'
@@ -74,7 +76,7 @@ function describeSharing({ key, websites }: FoldedService, { status }: Board): s
       each.key !== key &&
       each.websites.some(({ pools }) => pools.some(({ traffic }) => counted.has(traffic))),
   )
-  const names: string[] = others.map(({ name }) => name)
+  const names: string[] = namesOf(others)
   return names.length === 0 ? undefined : `the numbers of shared pools include ${listSome(names, 2)}`
 }
 

@@ -1,8 +1,10 @@
 /** The days that the certificates have left. */
+
 import { dayMs } from '../../../cluster/model/certificates.ts'
 import type { Cluster } from '../../../cluster/model/cluster.ts'
 import { nameService } from '../../../cluster/model/names.ts'
 import type { Service } from '../../../cluster/model/parts.ts'
+import { orderBy } from '../../../core/lists.ts'
 import { count } from '../../../core/text.ts'
 
 export interface Expiry {
@@ -31,7 +33,10 @@ export function findFirstExpiry(
   })
   // The host only matters if the VIP has another certificate.
   const [first] = all.sort(
-    (one, other) => one.end - other.end || Number(one.host !== undefined) - Number(other.host !== undefined),
+    orderBy(
+      ({ end }) => end,
+      ({ host }) => host !== undefined,
+    ),
   )
   if (first === undefined) return undefined
   return {

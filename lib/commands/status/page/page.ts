@@ -1,6 +1,7 @@
 import type { Fault } from '../../../cluster/model/fault.ts'
 import type { Forecast } from '../../../cluster/predict/outlook/forecasts.ts'
 import { formatTime } from '../../../core/days.ts'
+import { orderBy, sumOf } from '../../../core/lists.ts'
 import { severity } from '../../../core/state.ts'
 import { count, shorten } from '../../../core/text.ts'
 import { version } from '../../../runtime/version.ts'
@@ -36,7 +37,7 @@ export function renderPage(boards: readonly [Board, ...Board[]], refresh?: Refre
   const [{ status: worst }] = boards
   const all = boards.map(({ status }) => status.cluster)
   const ended = Math.max(...all.map(cluster => cluster.ended))
-  const checks = all.reduce((sum, { results }) => sum + results.length, 0)
+  const checks = sumOf(all, ({ results }) => results.length)
   const zone = /GMT[+-]\d{4}/.exec(new Date(ended).toTimeString())?.[0].replace('GMT', 'UTC')
   const clock = html`<p class="clock">${count(checks, 'check')} at <b>${formatTime(ended, ended)}</b> <span class="age"></span></p>`
   const runsOf = ({ status }: Board) => refresh?.runs.get(status.cluster.name) ?? []
@@ -87,11 +88,13 @@ ${renderDetails(status)}</article>`
 /** What would happen at each single failure, the worst first. */
 function renderForecasts({ status: { cluster }, forecasts, verdicts: { clients } }: Board): Markup {
   const sorted = forecasts.toSorted(
-    (one, other) =>
-      Number(one.isAsNow) - Number(other.isAsNow) || severity(one.state) - severity(other.state),
+    orderBy(
+      ({ isAsNow }) => isAsNow,
+      ({ state }) => severity(state),
+    ),
   )
   const rest = sorted.slice(most.rows)
-  const sum = (some: readonly Forecast[]) => some.reduce((all, { failures }) => all + failures, 0)
+  const sum = (some: readonly Forecast[]) => sumOf(some, ({ failures }) => failures)
   const safe = sum(forecasts.filter(({ state }) => state === 'OK'))
   const missing = cluster.isOneHost
     ? 'One host alone does not show it: use --site FILE on the monitoring host'

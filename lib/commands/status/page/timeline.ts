@@ -1,6 +1,7 @@
 import { listStretches } from '../../../cluster/tell/words/stretches.ts'
 import { listEvents, type Moment, makeTimeline } from '../../../cluster/tell/words/timeline.ts'
 import { describeAge, formatTime } from '../../../core/days.ts'
+import { uniqueBy } from '../../../core/lists.ts'
 import { count } from '../../../core/text.ts'
 import type { Board, Run } from './board.ts'
 import { html, type Markup } from './markup.ts'
@@ -31,8 +32,8 @@ export function renderTimeline(
       .filter(({ host }) => host === name)
       .map(({ from, to, isMaster }) => drawPart(isMaster ? 'master' : 'known', place(from), place(to)))
     const marks = events.filter(({ host }) => host === name).map(({ time }) => drawPart('event', place(time)))
-    const distinct = new Map([...bands, ...marks].map(each => [each.text, each]))
-    return html`<span>${name}</span><div>${[...distinct.values()]}</div>`
+    const distinct = uniqueBy([...bands, ...marks], ({ text }) => text)
+    return html`<span>${name}</span><div>${distinct}</div>`
   })
   const all = [...moments, ...changes].toSorted((one, other) => one.time - other.time).toReversed()
   const list = (some: readonly Moment[]) =>

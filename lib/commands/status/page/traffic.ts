@@ -1,5 +1,7 @@
 /** The way of the traffic, from the clients to the real servers. */
+
 import { nameKind } from '../../../cluster/model/trees.ts'
+import { namesOf, orderBy, unique } from '../../../core/lists.ts'
 import { count, listSome } from '../../../core/text.ts'
 import type { DirectorBox, Picture, VipGroup } from '../picture/picture.ts'
 import { isNoteworthy } from '../picture/services.ts'
@@ -65,7 +67,7 @@ function centreOf(at: number, row: readonly unknown[]): number {
 
 function drawLinks(links: readonly Link[], size = ''): Markup {
   const paths = links
-    .toSorted((one, other) => Number(one.isUsed) - Number(other.isUsed))
+    .toSorted(orderBy(({ isUsed }) => isUsed))
     .map(
       ({ from, to, isUsed }) =>
         html`<path class="${isUsed ? 'used' : 'idle'}" d="M${from} 0C${from} 8 ${to} 2 ${to} 10"/>`,
@@ -100,8 +102,8 @@ function describeTotals({ services }: Picture, { services: shown, status: { clus
   const configured = cluster.services.flatMap(each =>
     each.servers.map(({ address }) => cluster.index.nameOf(address)),
   )
-  const all = new Set([...configured, ...servers.map(({ name }) => name)])
-  const broken = [...new Set(servers.filter(isNoteworthy).map(({ name }) => name))]
+  const all = new Set([...configured, ...namesOf(servers)])
+  const broken = unique(servers.filter(isNoteworthy).map(({ name }) => name))
   const troubled = services.filter(({ health }) => health === 'troubled').length
   const websites = new Set(services.flatMap(each => each.websites.flatMap(({ names: [name] }) => name ?? [])))
   const ofServices = [

@@ -1,5 +1,6 @@
 import { sumRates } from '../../../cluster/tell/rates.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
+import { namesOf, orderBy, sumOf } from '../../../core/lists.ts'
 import { severity } from '../../../core/state.ts'
 import { count, joinWords, plural } from '../../../core/text.ts'
 import type { FaultMark } from './marks.ts'
@@ -64,7 +65,7 @@ export function fold({ vips, directors, services }: Picture, room: Room): Folded
   const sorted = groupAlike(troubled, describeTrouble).toSorted((one, other) => rankOf(one) - rankOf(other))
   // Each of the first faults has its place in the picture, however many services the ones before it affect.
   const leading = new Set([1, 2, 3].map(fault => sorted.find(group => faultsOf(group).includes(fault))))
-  const groups = sorted.toSorted((one, other) => Number(leading.has(other)) - Number(leading.has(one)))
+  const groups = sorted.toSorted(orderBy(each => !leading.has(each)))
   // Beside a fault, healthy services would only distract.
   const quiet = troubled.length > 0 ? [] : [...well, ...unchecked].map((each): [ServiceRow] => [each])
   const shown: FoldedService[] = []
@@ -78,7 +79,7 @@ export function fold({ vips, directors, services }: Picture, room: Room): Folded
     for (const each of group) listed.add(each)
   }
   const rest = services.filter(each => !listed.has(each))
-  const otherVips = vips.slice(room.vips).reduce((sum, { addresses }) => sum + addresses.length, 0)
+  const otherVips = sumOf(vips.slice(room.vips), ({ addresses }) => addresses.length)
   return {
     vips: vips.slice(0, room.vips),
     moreVips: otherVips === 0 ? undefined : count(otherVips, 'more VIP'),
@@ -167,9 +168,7 @@ function foldWebsites(
   const rankOf = ({ health, mark }: WebsiteRow): number =>
     10 * healths.indexOf(health) + (mark === undefined ? 9 : severity(mark.state))
   // The unknown names are no further website if they go to the pool of a named one.
-  const named = new Set(
-    websites.flatMap(({ names, pools }) => (names.length > 0 ? pools.map(({ name }) => name) : [])),
-  )
+  const named = new Set(websites.flatMap(({ names, pools }) => (names.length > 0 ? namesOf(pools) : [])))
   const distinct = websites.filter(
     ({ names, pools }) => names.length > 0 || !pools.every(({ name }) => named.has(name)) || named.size === 0,
   )
@@ -194,9 +193,7 @@ function foldWebsites(
       const first: string = name ?? (websites.length > 1 ? 'other names' : 'all names')
       const title: string =
         name !== undefined && same.length > 1 ? `${first} and ${same.length - 1} more` : first
-      const byUrgency = pools
-        .map(foldPool)
-        .toSorted((one, other) => Number(other.servers.length > 0) - Number(one.servers.length > 0))
+      const byUrgency = pools.map(foldPool).toSorted(orderBy(({ servers }) => servers.length === 0))
       // The line names the pools too, so their numbers stand in for those of a single website.
       const measured = same.length === 1 && same[0].traffic !== undefined ? same : pools
       return { title, health, mark, pools: byUrgency, traffic: sumRates(measured.map(each => each.traffic)) }

@@ -4,6 +4,7 @@ import type { Director, Vip } from '../../../cluster/model/parts.ts'
 import { indexRates, type RatesOfParts } from '../../../cluster/tell/rates.ts'
 import type { Summary } from '../../../cluster/tell/summary.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
+import { orderBy } from '../../../core/lists.ts'
 import { joinWords } from '../../../core/text.ts'
 import { type Marked, type Marks, placeMarks } from './marks.ts'
 import { drawService, type ServiceRow } from './services.ts'
@@ -63,7 +64,7 @@ function groupVips({ vips, isOneHost }: Cluster, marks: Marks): VipGroup[] {
   })
   return groupAlike(vips, vip => JSON.stringify(draw(vip)))
     .map(same => ({ addresses: same.map(({ address }) => address), ...draw(same[0]) }))
-    .toSorted((one, other) => Number(other.mark !== undefined) - Number(one.mark !== undefined))
+    .toSorted(orderBy(({ mark }) => mark === undefined))
 }
 
 function describeRole(director: Director, { directors }: Cluster): string {

@@ -1,4 +1,5 @@
 /** The tree of each service: its websites, their pools, and their servers. */
+
 import type { Balancer } from '../../../balancers/balancer.ts'
 import { ipvs } from '../../../balancers/ipvs/balancer.ts'
 import { slowMs, sumPresent } from '../../../balancers/traffic/traffic.ts'
@@ -16,6 +17,7 @@ import { nameService } from '../../../cluster/model/names.ts'
 import type { Service } from '../../../cluster/model/parts.ts'
 import type { Problem } from '../../../cluster/model/problem.ts'
 import type { Rates, RatesOfParts } from '../../../cluster/tell/rates.ts'
+import { sumOf, uniqueBy } from '../../../core/lists.ts'
 import { plural } from '../../../core/text.ts'
 import type { FaultMark, Marked, Marks } from './marks.ts'
 
@@ -108,9 +110,7 @@ export function drawService(
     }),
   )
   const all: ServerRow[] = [...pools.values()].flatMap(({ servers }) => servers)
-  const servers: ServerRow[] = balancer.proxy
-    ? [...new Map(all.map(each => [each.name, each])).values()]
-    : all
+  const servers: ServerRow[] = balancer.proxy ? uniqueBy(all, ({ name }) => name) : all
   const websites: WebsiteRow[] = service.websites
     .filter(each => !rejectsStrangers(each))
     .map(each => ({ ...drawWebsite(each, pools, key, marks), traffic: rates.get(each) }))
@@ -181,7 +181,7 @@ function drawServers(
 ): ServerRow[] {
   const countOf = ({ entries, connections }: Server): number | undefined =>
     isOfProxy ? connections : entries
-  const total: number = servers.reduce((sum, each) => sum + (countOf(each) ?? 0), 0)
+  const total: number = sumOf(servers, each => countOf(each) ?? 0)
   return servers.map(server => {
     const { name, inUse, alive, role, weight, configuredWeight, defect } = server
     const state: ServerRow['state'] = isOfProxy ? stateOfBackEnd(server) : stateInTable(server)

@@ -1,14 +1,17 @@
 /** What to do about harm to real clients. */
+
 import { spellLog } from '../../../../balancers/balancers.ts'
 import { slowMs } from '../../../../balancers/traffic/traffic.ts'
 import type { Witness } from '../../../../balancers/traffic/verdict.ts'
 import { type Server, splitAddress } from '../../../../balancers/tree.ts'
 import { type Action, fix, look, orElse } from '../../../../core/action.ts'
+import { namesOf, sumOf } from '../../../../core/lists.ts'
 import { shortenKey } from '../../../../core/service.ts'
 import { joinWords } from '../../../../core/text.ts'
 import { canDrain } from '../../../../simulation/ipvs/drain.ts'
 import { poolsOf, type SimulatedPool } from '../../../../simulation/ipvs/pool.ts'
 import type { TableRow } from '../../../../simulation/situation.ts'
+import { findProgramOfTree } from '../../hosts.ts'
 import type { Parts } from '../../parts.ts'
 import type { TrafficFinding } from './subject.ts'
 import { lacksServers, listSuspects } from './words.ts'
@@ -32,11 +35,8 @@ export function adviseOnTraffic(
 function adviseOnHarm(finding: TrafficFinding, all: readonly TrafficFinding[], parts: Parts): Action[] {
   const { tree, harm, outliers, kind } = finding
   const { director, balancer } = tree
-  const names: string = joinWords(
-    listSuspects(finding).map(({ name }) => name),
-    3,
-  )
-  const program = parts.findDirector(director)?.programs.find(({ name }) => name === balancer.name)
+  const names: string = joinWords(namesOf(listSuspects(finding)), 3)
+  const program = findProgramOfTree(tree, parts)
   const log: string | undefined = program && spellLog(program)
   const ofProxy: Action = look(`On ${director}, read the log of ${balancer.name}`, log && `sudo ${log}`)
   const failure = kind === 'slow' ? undefined : harm.failure?.kind
@@ -132,8 +132,7 @@ function listStaying({ siblings }: TrafficFinding): Witness[] {
 
 /** The factor by which the load of the siblings grows. */
 function findLoad(finding: TrafficFinding): number {
-  const weigh = (some: readonly Witness[]): number =>
-    some.reduce((sum, { server }) => sum + (server.weight ?? 1), 0)
+  const weigh = (some: readonly Witness[]): number => sumOf(some, ({ server }) => server.weight ?? 1)
   return 1 + weigh(finding.outliers) / weigh(listStaying(finding))
 }
 

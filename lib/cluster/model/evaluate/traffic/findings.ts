@@ -12,9 +12,10 @@ import {
   type Pool,
   type Website,
 } from '../../../../balancers/tree.ts'
+import { unique } from '../../../../core/lists.ts'
 import type { Facts } from '../../facts.ts'
 import type { OwnTree } from '../../parts.ts'
-import { listActiveTrees } from '../../traffic.ts'
+import { findOutliers, listActiveTrees } from '../../traffic.ts'
 import {
   type EarlierRuns,
   findOpenAlarm,
@@ -102,7 +103,7 @@ function judgeTree(tree: OwnTree, kind: Verdict['kind'], runs: EarlierRuns): Tra
   }
   const mayHaveHarm = (part: Pool | Website): boolean =>
     part.traffic?.some(each => each.stretches.some(hasHarm) || mayAlarm(each.past)) ?? true
-  const services: string[] = [...new Set(tree.websites.flatMap(each => each.services))]
+  const services: string[] = unique(tree.websites.flatMap(each => each.services))
   const program: TrafficSubject = {
     kind,
     tree,
@@ -129,9 +130,8 @@ function judgeTree(tree: OwnTree, kind: Verdict['kind'], runs: EarlierRuns): Tra
 /** The log of a real server may not tell its virtual servers apart. Then they all have the same finding. */
 function joinShared(findings: readonly TrafficFinding[]): TrafficFinding[] {
   const groups = Map.groupBy(findings, finding => {
-    const { pool, source, outliers, part } = finding
-    const servers =
-      outliers.length > 0 ? outliers.map(({ server }) => server) : (part?.servers ?? pool?.servers)
+    const { pool, source, part } = finding
+    const servers = findOutliers(finding) ?? part?.servers ?? pool?.servers
     const own = pool?.traffic
       ? []
       : servers?.flatMap(({ traffic = [] }) => traffic.filter(each => each.source === source))

@@ -7,6 +7,7 @@ import { type Server, splitAddress } from '../../../../balancers/tree.ts'
 import { type Action, elsewhere, look } from '../../../../core/action.ts'
 import { groupAlike } from '../../../../core/group-alike.ts'
 import { formatCount } from '../../../../core/limits.ts'
+import { sumOf } from '../../../../core/lists.ts'
 import { joinWords } from '../../../../core/text.ts'
 import { clusterRules } from '../../../rules/cluster.ts'
 import type { View } from '../../../wire/answer.ts'
@@ -114,7 +115,8 @@ function reportLoss(loss: Loss, { findDirector }: Parts): Problem {
   const director = findDirector(host)
   const subject: string =
     place === 'link' ? `${host} loses packets` : `packets between ${host} and others get lost`
-  const sum = (key: 'sent' | 'lost'): number => pings.reduce((all, each) => all + each[key], 0)
+  const text: string = `${subject}: it has resent ${describeShare(loss)} of its TCP segments`
+  const sum = (key: 'sent' | 'lost'): number => sumOf(pings, each => each[key])
   const ofPings: string =
     sum('lost') > 0
       ? `. ${sum('lost')} of ${sum('sent')} pings to its neighbours got lost too`
@@ -132,11 +134,11 @@ function reportLoss(loss: Loss, { findDirector }: Parts): Problem {
     rule: 'segments-resent',
     variant: place,
     state: clusterRules['segments-resent'].state,
-    text: `${subject}: it has resent ${describeShare(loss)} of its TCP segments`,
+    text,
     clients: director?.isActive === false ? 'nothing yet' : 'slow',
     values: {
       lasted: harm.lasted,
-      symptom: `${subject}: it has resent ${describeShare(loss)} of its TCP segments`,
+      symptom: text,
       numbers: `${host} has resent ${formatCount(harm.failed)} of ${formatCount(harm.requests)} segments ${describeWindow(harm.age + harm.seconds)}${ofPings}`,
     },
     actions,

@@ -4,10 +4,13 @@ import { courseSeconds, presentSeconds } from '../../../../balancers/traffic/tra
 import type { Action } from '../../../../core/action.ts'
 import { elsewhere, fix } from '../../../../core/action.ts'
 import type { About } from '../../../../core/finding.ts'
+import { orderBy } from '../../../../core/lists.ts'
 import { writeCommandLine } from '../../../site/options/command-line.ts'
 import type { Facts } from '../../facts.ts'
+import { findProgramOfTree } from '../../hosts.ts'
 import type { Parts, Service } from '../../parts.ts'
 import type { Problem } from '../../problem.ts'
+import { listVipsOf } from '../../problem.ts'
 import { listUnseenServices } from '../lost-sources.ts'
 import { adviseOnTraffic } from './actions.ts'
 import { listFindings } from './findings.ts'
@@ -21,7 +24,10 @@ const maxUnprovenSeconds: number = 86_400
 export function judgeTraffic(facts: Facts): Problem[] {
   const findings: TrafficFinding[] = listFindings(facts, listUnseenServices(facts))
     .toSorted(
-      (one, other) => Number(!one.sighting) - Number(!other.sighting) || other.harm.failed - one.harm.failed,
+      orderBy(
+        ({ sighting }) => !sighting,
+        ({ harm }) => -harm.failed,
+      ),
     )
     .slice(0, maxFindings)
   return findings.flatMap((traffic, at) => {
@@ -53,7 +59,7 @@ function adviseConfirmation({ harm, sighting }: TrafficFinding, { snapshot }: Fa
 function reportHarm(finding: TrafficFinding, parts: Parts): Omit<Problem, 'actions'> {
   const { kind, harm, isCritical, websites, pool, tree } = finding
   const services: Service[] = finding.services.flatMap(key => parts.index.findServices(key))
-  const vips: string[] = [...new Set(services.flatMap(({ vip }) => vip ?? []))]
+  const vips: string[] = listVipsOf(services)
   const about: About = {
     vips,
     services: finding.services,
@@ -84,9 +90,9 @@ function reportHarm(finding: TrafficFinding, parts: Parts): Omit<Problem, 'actio
 }
 
 /** A proxy logs no error if it only passes on the status of a server. */
-function quoteError({ tree, kind, harm }: TrafficFinding, { findDirector }: Parts): string {
+function quoteError({ tree, kind, harm }: TrafficFinding, parts: Parts): string {
   const { director, balancer } = tree
-  const { error } = findDirector(director)?.programs.find(({ name }) => name === balancer.name) ?? {}
+  const { error } = findProgramOfTree(tree, parts) ?? {}
   if (error === undefined || kind === 'slow' || harm.failure?.kind === 'status') return ''
   // An older error belongs to another fault, because these failures come more often.
   const oldest: number = Math.min(presentSeconds, Math.max(10, (5 * harm.seconds) / harm.failed))

@@ -12,6 +12,7 @@ import { describeUnit, describeWait, describeWindow } from '../../../../balancer
 import { listServing, type Server } from '../../../../balancers/tree.ts'
 import { describeAge } from '../../../../core/days.ts'
 import { formatCount } from '../../../../core/limits.ts'
+import { namesOf, unique } from '../../../../core/lists.ts'
 import { shortenKey } from '../../../../core/service.ts'
 import { joinWords, plural, withVerb } from '../../../../core/text.ts'
 import type { TrafficFinding } from './subject.ts'
@@ -51,7 +52,7 @@ function nameSubject({ websites, pool, services, tree }: TrafficFinding): string
   if (first !== undefined) return websites.length > 1 ? `${first} and ${websites.length - 1} more` : first
   // Nothing shows the port.
   if (pool === undefined && services.length > 1)
-    return joinWords([...new Set(services.map(key => shortenKey(key).replace(/:\d+$/, '')))], 1)
+    return joinWords(unique(services.map(key => shortenKey(key).replace(/:\d+$/, ''))), 1)
   const isPart: boolean =
     Boolean(pool?.name) &&
     tree.pools.some(each => each !== pool && each.services.some(key => services.includes(key)))
@@ -77,7 +78,7 @@ export function describeCause(finding: TrafficFinding): string {
 function describeAnswers(finding: TrafficFinding): string {
   const { kind, harm, tree, usualMs, outliers, siblings } = finding
   const servers: Server[] = listSuspects(finding)
-  const names: string[] = servers.map(({ name }) => name)
+  const names: string[] = namesOf(servers)
   const proxy: string = `${tree.balancer.name} on ${tree.director}`
   const subject = (one: string, several: string): string =>
     names.length === 0

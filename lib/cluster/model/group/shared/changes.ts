@@ -32,7 +32,7 @@ const maxFaults: number = 10
 export function joinByChange(context: Context): readonly Fault[] {
   const open: Fault[] = context.faults.filter(({ isPlanned, cause }) => !isPlanned && !cause.isDoubted)
   const { settings } = context
-  const hasChanges = (host: string): boolean => Boolean(settings.readJournal(host)?.changes.length)
+  const hasChanges = (host: string): boolean => settings.readChanges(host).length > 0
   if (open.length < 2 || !settings.listHosts().some(hasChanges)) return context.faults
   const candidates: Candidate[] = open
     .slice(0, maxFaults)

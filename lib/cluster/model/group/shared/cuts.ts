@@ -11,7 +11,7 @@ import type { Fault } from '../../fault.ts'
 import { sumChanges } from '../../settings/changes.ts'
 import { findSeverity } from '../../settings/effect.ts'
 import type { Context } from '../context.ts'
-import { isRouteAside } from '../suspects/packets.ts'
+import { isInRange, isRouteAside } from '../suspects/packets.ts'
 import { doCoincide, findOnset, findStrike, type Loss } from './losses.ts'
 
 const ofNetwork: readonly SettingKind[] = ['filter', 'link', 'address', 'route']
@@ -24,7 +24,7 @@ export function indexCuts(context: Context): FindCut {
   const { settings } = context
   const known = new Map<string, Change[]>()
   const listCuts = (host: string): Change[] =>
-    sumChanges(settings.readJournal(host)?.changes ?? [])
+    sumChanges(settings.readChanges(host))
       .filter(each => ofNetwork.includes(each.kind) && findSeverity(each) === 'drastic')
       .slice(-maxCuts)
   return losses => {
@@ -61,11 +61,7 @@ function concerns(setting: string, { host = '', port = 0 }: ReturnType<typeof sp
     networks.length === 0 ||
     parseAddress(host) === undefined ||
     networks.some(each => contains(spanOf(each), spanOf(host)))
-  const hasPort = (range: string): boolean => {
-    const [from = 0, to = from] = range.split(/[:-]/).map(Number)
-    return from <= port && port <= to
-  }
-  return hasHost && (ports.length === 0 || ports.some(hasPort))
+  return hasHost && (ports.length === 0 || ports.some(range => isInRange(port, range)))
 }
 
 /** A negated or shortened list may mean any packet. */

@@ -1,6 +1,7 @@
 /** Pools that fail together and in the same way are one fault, if they share something that the working ones do not. */
 
 import { groupAlike, type NonEmpty } from '../../../../core/group-alike.ts'
+import { unique } from '../../../../core/lists.ts'
 import type { Change } from '../../../wire/settings/pack.ts'
 import type { Fault, SharedPart } from '../../fault.ts'
 import type { Context } from '../context.ts'
@@ -41,7 +42,7 @@ export function joinSharedCauses(context: Context): readonly Fault[] {
     const whole: Fault = merge(group, effects, context)
     for (const each of members) joined.set(each, whole)
   }
-  return [...new Set(faults.map(each => joined.get(each) ?? each))]
+  return unique(faults.map(each => joined.get(each) ?? each))
 }
 
 /** One fault of IPVS may cover several pools. And a rule cannot blame a line that is gone. */

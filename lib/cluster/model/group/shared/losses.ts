@@ -2,6 +2,7 @@
 
 import { locateDefect } from '../../../../balancers/defect.ts'
 import { isPaused, type Pool, type Server } from '../../../../balancers/tree.ts'
+import { unique } from '../../../../core/lists.ts'
 import { hasTrait } from '../../../rules/rule-index.ts'
 import type { Fault, Manner } from '../../fault.ts'
 import { hostsOf, type Problem } from '../../problem.ts'
@@ -70,7 +71,7 @@ export function listLosses(faults: readonly Fault[], context: Context): Loss[] {
       fault,
       manner,
       directors: hostsOf(fault.alike).toSorted(),
-      pools: [...new Set(own.map(({ pool }) => pool))],
+      pools: unique(own.map(({ pool }) => pool)),
       servers,
       onset: findOnset(fault, context, servers),
     }

@@ -1,5 +1,6 @@
 import { worstImpact } from '../../../../core/finding.ts'
 import type { NonEmpty } from '../../../../core/group-alike.ts'
+import { unique } from '../../../../core/lists.ts'
 import { worst } from '../../../../core/state.ts'
 import type { Fault, Harm } from '../../fault.ts'
 import type { Context } from '../context.ts'
@@ -23,7 +24,7 @@ export function absorb(groups: readonly NonEmpty<Fault>[], context: Context): Fa
     }
     for (const each of members) joined.set(each, whole)
   }
-  return [...new Set(context.faults.map(each => joined.get(each) ?? each))]
+  return unique(context.faults.map(each => joined.get(each) ?? each))
 }
 
 /** The first member gives the cause. Each keeps its problems and its harms, so the pager keeps its keys. */
@@ -36,7 +37,7 @@ export function mergeFaults(members: NonEmpty<Fault>, context: Context): Fault {
     consequences: members.flatMap(({ consequences }) => consequences),
     state: worst(members.map(({ state }) => state)),
     clients: worstImpact(felt) ?? first.clients,
-    hurting: [...new Set(members.flatMap(({ hurting }) => hurting))],
+    hurting: unique(members.flatMap(({ hurting }) => hurting)),
     hurtsUsers: felt.length > 0,
     isUnproven: felt.length > 0 && felt.every(({ isUnproven }) => isUnproven),
     harms: joinHarms(

@@ -5,6 +5,7 @@ import type { NonEmpty } from '../../../../core/group-alike.ts'
 import { hasTrait } from '../../../rules/rule-index.ts'
 import type { Fault } from '../../fault.ts'
 import type { Problem } from '../../problem.ts'
+import { findOutliers } from '../../traffic.ts'
 import type { Context } from '../context.ts'
 import { findOnset, type Period } from './losses.ts'
 import { absorb } from './merge.ts'
@@ -96,9 +97,9 @@ function findAnswer({ traffic, values, clients }: Problem): Symptom['answer'] | 
 
 function listBlamed({ traffic, servers }: Problem): ReadonlySet<string> {
   if (traffic === undefined) return new Set(servers)
-  const { outliers, pool, tree } = traffic
+  const { pool, tree } = traffic
   const ofPool = tree.balancer.proxy ? [] : (pool?.servers ?? [])
-  const blamed = outliers.length > 0 ? outliers.map(({ server }) => server) : ofPool
+  const blamed = findOutliers(traffic) ?? ofPool
   return new Set(blamed.map(({ name, host = name }) => host))
 }
 

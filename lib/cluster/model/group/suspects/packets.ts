@@ -1,4 +1,5 @@
 /** Which packets a rule, a route or an address is about. */
+import { unique } from '../../../../core/lists.ts'
 import { contains, spanOf } from '../../../../parsers/firewall/span.ts'
 import type { SectionDifference } from '../../../wire/settings/pack.ts'
 import type { OnHosts } from '../../settings/changes.ts'
@@ -47,7 +48,7 @@ export function isRouteAside(
     hosts.every(host => Number(settings.findOwnSubnet(host, address)?.prefix) > Number(length))
   // A routing rule may prefer another table.
   const isMain: boolean = !/\btable\b/.test(`${before} ${after}`)
-  return route !== undefined && isMain && addresses.length > 0 && [...new Set(addresses)].every(isNearer)
+  return route !== undefined && isMain && addresses.length > 0 && unique(addresses).every(isNearer)
 }
 
 function matchPorts(
@@ -74,10 +75,9 @@ function matchPorts(
   if (isIncoming && isOnDirector && defect === 'way' && !hasLocalTarget)
     return /[:-]/.test(list) ? undefined : 'others'
   const targets = isOutgoing || defect !== undefined ? endpoints : [...services, ...endpoints]
-  const isHit: boolean = list.split(',').some(range => {
-    const [from = 0, to = from] = range.split(/[:-]/).map(Number)
-    return targets.some(({ port }) => !port || (from <= port && port <= to))
-  })
+  const isHit: boolean = list
+    .split(',')
+    .some(range => targets.some(({ port }) => !port || isInRange(port, range)))
   if (isHit) return 'failing'
   // A health check and a tracked script may ask another port.
   return !isOnDirector ? undefined : isOutgoing || isOfElection ? 'unlikely' : 'others'
@@ -108,4 +108,10 @@ function matchAddress(
   const knowsTargets: boolean =
     defect !== undefined && endpoints.every(({ host = '' }) => /^[\d.]+$/.test(host))
   return knowsTargets || services.some(({ vip }) => isNamed(vip)) ? 'unlikely' : undefined
+}
+
+/** True if a port is in a range of a firewall rule: `80`, `8000:8080` or `8000-8080`. */
+export function isInRange(port: number, range: string): boolean {
+  const [from = 0, to = from] = range.split(/[:-]/).map(Number)
+  return from <= port && port <= to
 }

@@ -1,6 +1,8 @@
 /** The changes in the journals of a look that somebody has made. */
+
 import { ofHealth } from '../../../../balancers/ipvs/settings.ts'
 import { groupAlike } from '../../../../core/group-alike.ts'
+import { namesOf, unique } from '../../../../core/lists.ts'
 import { findRule } from '../../../rules/rule-index.ts'
 import type { Change, SectionDifference } from '../../../wire/settings/pack.ts'
 import type { GoodLook } from '../../../wire/settings/schema.ts'
@@ -22,7 +24,7 @@ export function listChanges(
   context: Context,
 ): (OnHosts<Change> & { found: 'changed' })[] {
   const all = hosts.flatMap(host => {
-    const changes = context.settings.readJournal(host)?.changes.filter(({ until }) => until > since) ?? []
+    const changes = context.settings.readChanges(host).filter(({ until }) => until > since)
     return withoutEchoes(sumChanges(changes), host, context)
   })
   return joinHosts(all).map(each => ({ ...each, found: 'changed' }))
@@ -31,8 +33,8 @@ export function listChanges(
 /** Also those that were undone: one list for each look that has found some, the oldest first. */
 export function listAllChanges(since: number, context: Context): OnHosts<Change>[][] {
   const { settings, directors } = context
-  const all = [...new Set([...directors.map(({ name }) => name), ...settings.listHosts()])].flatMap(host => {
-    const changes = settings.readJournal(host)?.changes.filter(({ until }) => until > since) ?? []
+  const all = unique([...namesOf(directors), ...settings.listHosts()]).flatMap(host => {
+    const changes = settings.readChanges(host).filter(({ until }) => until > since)
     return groupAlike(changes, ({ until }) => until).flatMap(own => withoutEchoes(own, host, context))
   })
   return groupAlike(

@@ -1,5 +1,6 @@
 /** Asks for one fault what has changed since it worked, and how the failing host differs from one that works. */
 
+import { namesOf } from '../../../../core/lists.ts'
 import { hasTrait } from '../../../rules/rule-index.ts'
 import type { Change, SectionDifference } from '../../../wire/settings/pack.ts'
 import type { GoodLook } from '../../../wire/settings/schema.ts'
@@ -105,12 +106,13 @@ function hasLateEffect(change: OnHosts<Change>, good: GoodLook, own: Case): bool
 }
 
 function hasRestarted(host: string, { time }: GoodLook, { settings }: Context): boolean {
-  const { changes = [] } = settings.readJournal(host) ?? {}
-  return changes.some(
-    ({ kind, name, until, loaded }) =>
-      until > time &&
-      (loaded !== undefined || (kind === 'program' && (name === 'start' || name === 'state'))),
-  )
+  return settings
+    .readChanges(host)
+    .some(
+      ({ kind, name, until, loaded }) =>
+        until > time &&
+        (loaded !== undefined || (kind === 'program' && (name === 'start' || name === 'state'))),
+    )
 }
 
 /** For a silent host, a stopped program or lost packets, the rule knows the next step. */
@@ -128,7 +130,7 @@ function listEarlier(
 ): (OnHosts<Change> & { found: 'earlier' })[] {
   const all = hosts.flatMap(host => {
     // Over the whole journal, the repair of an older change is not a change.
-    const changes = sumChanges(context.settings.readJournal(host)?.changes ?? [])
+    const changes = sumChanges(context.settings.readChanges(host))
     return withoutEchoes(
       changes.filter(({ until }) => until <= good.time),
       host,
@@ -162,7 +164,7 @@ function listDifferences(
     host => !good || !isCovered(host, good, context) || hasTakenOver(host, good, context),
   )
   const all = unproven.slice(0, mostCompared).flatMap(host => {
-    const twins: string[] = findDirector(host) ? directors.map(({ name }) => name) : [...way.siblings]
+    const twins: string[] = findDirector(host) ? namesOf(directors) : [...way.siblings]
     const isFailing: boolean = way.failing.has(host)
     if (!isFailing && good === undefined && hosts.some(each => way.failing.has(each))) return []
     const [other, ...rest] = twins

@@ -1,7 +1,9 @@
 /** The way of the clients that a fault hurts, or would hurt. */
+
 import { locateDefect } from '../../../../balancers/defect.ts'
 import { sumPresent } from '../../../../balancers/traffic/traffic.ts'
 import { type Pool, type Server, splitAddress } from '../../../../balancers/tree.ts'
+import { namesOf, unique } from '../../../../core/lists.ts'
 import type { Part } from '../../../../core/part.ts'
 import { shortenKey } from '../../../../core/service.ts'
 import { type SettingKind, withoutChecksum, wordOfSetting } from '../../../../core/setting.ts'
@@ -69,10 +71,11 @@ export function findWay(
   const { index, findVip } = context
   // A symptom of two faults is only among the consequences of the first.
   const all: Problem[] = [...alike, ...consequences, ...hurting]
-  const services: Service[] = [...new Set(all.flatMap(each => [...(each.services ?? [])]))]
-  const vips: string[] = [
-    ...new Set([...all.flatMap(each => [...(each.vips ?? [])]), ...services.flatMap(each => each.vip ?? [])]),
-  ]
+  const services: Service[] = unique(all.flatMap(each => [...(each.services ?? [])]))
+  const vips: string[] = unique([
+    ...all.flatMap(each => [...(each.vips ?? [])]),
+    ...services.flatMap(each => each.vip ?? []),
+  ])
   const servers = new Set(all.flatMap(each => [...(each.servers ?? [])]))
   const behind = new Set(services.flatMap(each => index.serversOf(each)))
   // A director only witnesses the fault of one real server.
@@ -114,7 +117,7 @@ export function findWay(
       ...alike.flatMap(({ place, host }) => (place === 'director' ? host : [])),
       // Without a holder, each director may be at fault.
       ...vips.flatMap(each =>
-        findVip(each).holders.length > 0 ? findVip(each).holders : context.directors.map(({ name }) => name),
+        findVip(each).holders.length > 0 ? findVip(each).holders : namesOf(context.directors),
       ),
       ...(servers.size > 0 ? [] : behind),
     ]),
@@ -186,8 +189,8 @@ function splitTrees(
     return { pools: services.flatMap(each => each.pools), names: [], otherNames: [] }
   // One block often redirects for all names, so only a pool makes another name fail too.
   const served = websites.filter(({ routes }) => routes.some(({ pool }) => pool && failing.has(pool)))
-  const names = new Set([...pools.map(({ name }) => name), ...asked, ...served.flatMap(each => each.names)])
-  const allNames: string[] = [...allPools.map(({ name }) => name), ...websites.flatMap(each => each.names)]
+  const names = new Set([...namesOf(pools), ...asked, ...served.flatMap(each => each.names)])
+  const allNames: string[] = [...namesOf(allPools), ...websites.flatMap(each => each.names)]
   return { pools, names: [...names], otherNames: allNames.filter(each => each !== '' && !names.has(each)) }
 }
 
