@@ -5,6 +5,7 @@ import { parseSiteKey } from '../../cluster/site/file/service-key.ts'
 import { emptySite, type Site } from '../../cluster/site/file/site.ts'
 import { listRealServers, listVips } from '../../cluster/site/plan/hosts.ts'
 import { type LocalPort, listLocalPorts } from '../../cluster/site/plan/listeners.ts'
+import { addressesOf } from '../../core/address.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import { runInTurns } from '../../probe/concurrency.ts'
 import { withinSeconds } from '../../probe/deadline.ts'
@@ -78,7 +79,7 @@ export async function draftSite(
     isBackEnd: !each.isBound && backEndPorts.has(each.port),
   }))
   const first = <Item>(all: readonly Item[]): Item[] => all.slice(0, mostEntries)
-  const agents: string[] = directors.map(({ address }) => address)
+  const agents: string[] = addressesOf(directors)
   const serverAddresses: string[] = first(servers).flatMap(({ addresses }) => addresses)
   const [services, hostNames, monitoring] = await Promise.all([
     findServices(first(balanced), local.slice(0, Math.max(0, mostEntries - balanced.length)), context),

@@ -2,7 +2,7 @@ import { listJumps } from '../../cluster/look/jump-host.ts'
 import type { VirtualService } from '../../cluster/site/file/directors.ts'
 import type { Site } from '../../cluster/site/file/site.ts'
 import { findSshPort } from '../../cluster/site/file/ssh-login.ts'
-import { familyOf } from '../../core/address.ts'
+import { addressesOf, familyOf } from '../../core/address.ts'
 import { networkOf } from '../../core/subnet.ts'
 import { runInTurns } from '../../probe/concurrency.ts'
 import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
@@ -29,7 +29,7 @@ export async function findUnreachable(
   // The jump host may reach their agents.
   if (isSsh && listJumps(site).length > 0) return []
   const port: number = isSsh ? (findSshPort(site) ?? 22) : site.nrpe.port
-  const used = new Set(serving.flatMap(({ block }) => block.realServers.map(({ address }) => address)))
+  const used = new Set(serving.flatMap(({ block }) => addressesOf(block.realServers)))
   const isSilent = async ({ value: [host = ''] = [] }: SiteEntry<readonly string[]>): Promise<boolean> => {
     const request = { target: host, packets: 1, interval: 1, seconds: 1, size: 56 }
     const reply = await probes.ping(request, withinSeconds(connectSeconds, deadline))

@@ -2,7 +2,7 @@
 
 import { fitToDirectors } from '../../../checks/fit-hints.ts'
 import { type Action, daemon, elsewhere, fix, repeatFor } from '../../../core/action.ts'
-import { familyOf } from '../../../core/address.ts'
+import { addressesOf, familyOf } from '../../../core/address.ts'
 import { describeAge } from '../../../core/days.ts'
 import type { Finding } from '../../../core/finding.ts'
 import { unique } from '../../../core/lists.ts'
@@ -80,7 +80,7 @@ function guessSplit(vips: readonly Vip[], holder: Director, { began }: Snapshot)
   })
   const [first] = splits
   if (first === undefined) return []
-  const addresses: string[] = unique(splits.map(({ address }) => address))
+  const addresses: string[] = unique(addressesOf(splits))
   const text = say`${thisHost} and ${first.other} were both MASTER ${describeAge(first.seconds)} ago, so a router may have an old ARP entry`
   const finding = report('short-split-brain', text, {
     about: { vips: addresses },

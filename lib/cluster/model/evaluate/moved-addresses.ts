@@ -1,5 +1,6 @@
 import { fitToDirectors } from '../../../checks/fit-hints.ts'
 import { daemon, elsewhere, fix, look } from '../../../core/action.ts'
+import { addressesOf } from '../../../core/address.ts'
 import { type Phrase, say, thisHost } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
 import { report } from '../../rules/cluster.ts'
@@ -22,10 +23,7 @@ export function judgeMovedAddresses(facts: Facts): Problem[] {
   const { floating = [] } = layout
   const misplaced = floating.flatMap(each => judgeFloating(each, facts))
   const explained = new Set(misplaced.flatMap(({ about }) => about.vips ?? []))
-  const moved = new Set([
-    ...floating.map(({ address }) => address),
-    ...views.flatMap(({ routed = [] }) => routed),
-  ])
+  const moved = new Set([...addressesOf(floating), ...views.flatMap(({ routed = [] }) => routed)])
   const lost = layout.vips
     .filter(vip => moved.has(vip) && !explained.has(vip))
     .flatMap(vip => judgeRoute(facts.findVip(vip), facts))

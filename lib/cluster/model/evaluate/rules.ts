@@ -1,5 +1,6 @@
 /** The second stage runs each rule on the facts. */
 
+import { addressesOf } from '../../../core/address.ts'
 import { namesOf } from '../../../core/lists.ts'
 import { report } from '../../rules/cluster.ts'
 import type { Snapshot } from '../../wire/look.ts'
@@ -85,11 +86,7 @@ function sortProblems(
   { directors, realServers, vips, services, index }: Parts,
 ): Problem[] {
   const hosts: string[] = namesOf([...directors, ...realServers])
-  const parts: (string | Service | undefined)[] = [
-    ...hosts,
-    ...vips.map(({ address }) => address),
-    ...services,
-  ]
+  const parts: (string | Service | undefined)[] = [...hosts, ...addressesOf(vips), ...services]
   const ranks = new Map(parts.map((each, at) => [each, at]))
   const rank = ({ host, report, traffic }: Problem): number[] => [
     report ? 0 : traffic ? 2 : 1,

@@ -1,5 +1,6 @@
 import { fitToDirectors } from '../../../checks/fit-hints.ts'
 import { type Action, daemon, elsewhere, type Hint, look, runAfter } from '../../../core/action.ts'
+import { addressesOf } from '../../../core/address.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
 import { unique } from '../../../core/lists.ts'
 import type { RuleId } from '../../../core/rule.ts'
@@ -68,7 +69,7 @@ export function isAboutHolder({ host, vips = new Set() }: Problem, { findings, f
 function reportDoubled(vips: readonly Vip[]): Problem[] {
   return groupAlike(vips, ({ holders }) => joinWords(holders)).map(same => {
     const [{ holders: hosts }] = same
-    const own: string[] = same.map(({ address }) => address)
+    const own: string[] = addressesOf(same)
     const text = `${joinWords(hosts)} ${hosts.length === 2 ? 'both' : 'all'} answer for ${joinWords(own, 2)}`
     return report('split-brain', text, [checkAdverts], hosts.toSorted()[0] ?? '', own)
   })

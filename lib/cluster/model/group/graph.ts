@@ -1,4 +1,5 @@
 import { type Dependency, dependencies } from '../../../checks/dependencies.ts'
+import { addressesOf } from '../../../core/address.ts'
 import { namesOf, unique } from '../../../core/lists.ts'
 import type { Part } from '../../../core/part.ts'
 import type { Subjects } from '../../site/plan/address-index.ts'
@@ -161,7 +162,7 @@ export class Graph {
   }
 
   #listVips({ vips }: Subjects<Service>): readonly string[] {
-    return vips === undefined ? this.#parts.vips.map(({ address }) => address) : [...vips]
+    return vips === undefined ? addressesOf(this.#parts.vips) : [...vips]
   }
 }
 

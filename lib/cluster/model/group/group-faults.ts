@@ -6,7 +6,7 @@ import { type State, severity, worst } from '../../../core/state.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import type { Fault } from '../fault.ts'
 import type { Parts } from '../parts.ts'
-import { doesHurt, isOfWebsite, isOutage, type Problem, places } from '../problem.ts'
+import { doesHurt, isOfWebsite, isOutage, type Problem, places, problemsOf } from '../problem.ts'
 import { listHarms } from './harms.ts'
 import { expectPlanned } from './planned.ts'
 import { traceOrigins } from './trace.ts'
@@ -143,9 +143,8 @@ function splitsBrain({ cause, consequences }: Draft): boolean {
   return cause.breaks?.includes('adverts') === true && consequences.some(({ rule }) => rule === 'split-brain')
 }
 
-function countFailing({ alike, consequences }: Draft): number {
-  return [...alike, ...consequences].filter(({ place, state }) => place === 'service' && state === 'CRITICAL')
-    .length
+function countFailing(draft: Draft): number {
+  return problemsOf(draft).filter(({ place, state }) => place === 'service' && state === 'CRITICAL').length
 }
 
 function rankOf({ alike, state, hurtsUsers }: Draft, parts: Parts): number {

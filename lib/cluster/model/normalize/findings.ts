@@ -1,3 +1,4 @@
+import { addressesOf } from '../../../core/address.ts'
 import type { Finding } from '../../../core/finding.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
 import { findLinks, findRule, hasTrait } from '../../rules/rule-index.ts'
@@ -115,5 +116,5 @@ function completeVips(named: readonly string[], text: string, { vips, findVip }:
   }
   const [wrong, ...others] = new Set(named.map(holdersOf))
   if (wrong === undefined || others.length > 0 || !/ and \d+ more/.test(text)) return named
-  return vips.map(({ address }) => address).filter(vip => holdersOf(vip) === wrong)
+  return addressesOf(vips).filter(vip => holdersOf(vip) === wrong)
 }

@@ -2,6 +2,7 @@
 
 import { shareOf } from '../../../balancers/traffic/traffic.ts'
 import { nextStart } from '../../../checks/keepalived-config/running/claims.ts'
+import { addressesOf } from '../../../core/address.ts'
 import type { Basis } from '../../../core/rule.ts'
 import { hasTrait, isMisreading } from '../../rules/rule-index.ts'
 import type { Entry } from '../evidence/evidence.ts'
@@ -125,7 +126,7 @@ function listClaimed({ services, vips }: Problem, parts: Parts): readonly Target
   const used = new Set(parts.services.map(({ vip }) => vip))
   return [
     ...parts.services.filter(({ vip }) => isNamed(vip)),
-    ...parts.vips.map(({ address }) => address).filter(vip => isNamed(vip) && !used.has(vip)),
+    ...addressesOf(parts.vips).filter(vip => isNamed(vip) && !used.has(vip)),
   ]
 }
 

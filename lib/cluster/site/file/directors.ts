@@ -1,5 +1,5 @@
 import { fix } from '../../../core/action.ts'
-import { parseAddress } from '../../../core/address.ts'
+import { addressesOf, parseAddress } from '../../../core/address.ts'
 import { parseHost } from '../../../core/endpoint.ts'
 import { unique } from '../../../core/lists.ts'
 import { formatService, type Service } from '../../../core/service.ts'
@@ -191,7 +191,7 @@ export function lacksQuestions({ realServers }: VirtualService['block']): boolea
 }
 
 export function vipsOf({ vips }: DescribedInstance): string[] {
-  return vips.map(({ address }) => address)
+  return addressesOf(vips)
 }
 
 /** The addresses of the site file that a script moves. */

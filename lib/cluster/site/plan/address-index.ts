@@ -1,3 +1,4 @@
+import { addressesOf } from '../../../core/address.ts'
 import { formatEndpoint } from '../../../core/endpoint.ts'
 import type { About } from '../../../core/finding.ts'
 import type { Values } from '../../../core/values.ts'
@@ -28,7 +29,7 @@ export class AddressIndex<Service extends VirtualService = VirtualService> {
   constructor(layout: Omit<Layout, 'services'> & { readonly services: readonly Service[] }) {
     const { directors, realServers, vips, services } = layout
     // Directors may be real servers. A service may name only the one that has its VIP.
-    const used = new Set(services.flatMap(({ servers }) => servers.map(({ address }) => address)))
+    const used = new Set(services.flatMap(({ servers }) => addressesOf(servers)))
     const areServers = directors.some(({ addresses }) => addresses.some(each => used.has(each)))
     const hosts = [...(areServers ? directors : []), ...realServers]
     this.#names = new Map(hosts.flatMap(({ name, addresses }) => addresses.map(address => [address, name])))

@@ -1,5 +1,5 @@
 import { stringify } from 'yaml'
-import { familyOf } from '../../../core/address.ts'
+import { addressesOf, familyOf } from '../../../core/address.ts'
 import { formatEndpoint } from '../../../core/endpoint.ts'
 import { unique } from '../../../core/lists.ts'
 import {
@@ -53,7 +53,7 @@ function listIdleVips(
   const fronts = new Set(vips.flatMap(({ address, device }) => (busy.has(address) ? device : [])))
   const hasNat = services.some(({ block }) => block.realServers.some(({ method }) => method === 'NAT'))
   const idle = vips.filter(({ address, device }) => !busy.has(address) && (!hasNat || fronts.has(device)))
-  return unique(idle.map(({ address }) => address))
+  return unique(addressesOf(idle))
 }
 
 function adviseVip(vip: string): Advice {

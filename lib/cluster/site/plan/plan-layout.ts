@@ -1,4 +1,5 @@
 import { proxyOptions } from '../../../checks/vip-service/options.ts'
+import { addressesOf } from '../../../core/address.ts'
 import { formatEndpoint } from '../../../core/endpoint.ts'
 import { formatService } from '../../../core/service.ts'
 import type {
@@ -56,7 +57,7 @@ export function describeCluster(plan: Plan, sources: readonly DirectorSource[], 
       isBehindNat: host.parents.length > 0 || undefined,
       ...(host.isRedundant && { isUnreachable: true as const }),
     })),
-    vips: vips.map(({ address }) => address),
+    vips: addressesOf(vips),
     services: addRequests([...balanced, ...listPrograms(plan, balanced)], models, plan).map(each =>
       markKubernetes(each, site),
     ),
@@ -77,7 +78,7 @@ function addFloating(
 ): ConfiguredInstance[] {
   return instances.map(instance => {
     const own = floating.filter(each => findInstance(each, instances) === instance)
-    return { ...instance, vips: [...instance.vips, ...own.map(({ address }) => address)] }
+    return { ...instance, vips: [...instance.vips, ...addressesOf(own)] }
   })
 }
 

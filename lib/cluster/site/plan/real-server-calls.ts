@@ -1,6 +1,6 @@
 import { targetsOfModel } from '../../../checks/lvs-realserver/expected/targets.ts'
 import type { Target } from '../../../checks/lvs-realserver/facts.ts'
-import { familyOf } from '../../../core/address.ts'
+import { addressesOf, familyOf } from '../../../core/address.ts'
 import { unique } from '../../../core/lists.ts'
 import { isInSubnet } from '../../../core/subnet.ts'
 import type { DescribedModel } from '../../../parsers/keepalived/configuration.ts'
@@ -75,7 +75,7 @@ function firstOfEachFamily(vips: readonly string[]): string[] {
 function gatewaysOf(rips: readonly string[], models: readonly DescribedModel[]): string[] {
   const vips = models.flatMap(({ instances }) => instances.flatMap(instance => instance.vips))
   const near = vips.filter(vip => rips.some(rip => isInSubnet(rip, vip.address, findPrefix(vip))))
-  return unique(near.map(({ address }) => address))
+  return unique(addressesOf(near))
 }
 
 function formatPort({ protocol, port }: NonNullable<Target['service']>): string {

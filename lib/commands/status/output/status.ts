@@ -1,6 +1,7 @@
 import { makeCluster } from '../../../cluster/model/cluster.ts'
 import type { Fault } from '../../../cluster/model/fault.ts'
 import { describeProblem } from '../../../cluster/model/names.ts'
+import { problemsOf } from '../../../cluster/model/problem.ts'
 import { type Summary, summarizeCluster } from '../../../cluster/tell/summary.ts'
 import { type Line, listTexts, makeLines } from '../../../cluster/tell/words/budget.ts'
 import { makeTimeline, type Timeline } from '../../../cluster/tell/words/timeline.ts'
@@ -52,8 +53,8 @@ function addNotes<Whole extends Summary>(summary: Whole, more: readonly Line[]):
 }
 
 /** The sentences of the checks behind a cause, each once. */
-export function listEvidence({ alike, consequences }: Fault, { cluster }: Summary): string[] {
-  return unique([...alike, ...consequences].map(each => describeProblem(each, cluster)))
+export function listEvidence(fault: Fault, { cluster }: Summary): string[] {
+  return unique(problemsOf(fault).map(each => describeProblem(each, cluster)))
 }
 
 export function makeAnswer({ look, others, remarks = [], since }: SavedLook): StatusResult {

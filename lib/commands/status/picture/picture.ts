@@ -3,6 +3,7 @@ import { findRole } from '../../../cluster/model/hosts.ts'
 import type { Director, Vip } from '../../../cluster/model/parts.ts'
 import { indexRates, type RatesOfParts } from '../../../cluster/tell/rates.ts'
 import type { Summary } from '../../../cluster/tell/summary.ts'
+import { addressesOf } from '../../../core/address.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
 import { orderBy } from '../../../core/lists.ts'
 import { joinWords } from '../../../core/text.ts'
@@ -63,7 +64,7 @@ function groupVips({ vips, isOneHost }: Cluster, marks: Marks): VipGroup[] {
     mark: marks.get(`vip ${vip.address}`),
   })
   return groupAlike(vips, vip => JSON.stringify(draw(vip)))
-    .map(same => ({ addresses: same.map(({ address }) => address), ...draw(same[0]) }))
+    .map(same => ({ addresses: addressesOf(same), ...draw(same[0]) }))
     .toSorted(orderBy(({ mark }) => mark === undefined))
 }
 

@@ -3,6 +3,7 @@ import type { NonEmpty } from '../../../../core/group-alike.ts'
 import { unique } from '../../../../core/lists.ts'
 import { worst } from '../../../../core/state.ts'
 import type { Fault, Harm } from '../../fault.ts'
+import { problemsOf } from '../../problem.ts'
 import type { Context } from '../context.ts'
 
 /**
@@ -16,10 +17,7 @@ export function absorb(groups: readonly NonEmpty<Fault>[], context: Context): Fa
     const whole: Fault = {
       ...mergeFaults(members, context),
       alike: leader.alike,
-      consequences: [
-        ...leader.consequences,
-        ...followers.flatMap(each => [...each.alike, ...each.consequences]),
-      ],
+      consequences: [...leader.consequences, ...followers.flatMap(problemsOf)],
       absorbed: [...(leader.absorbed ?? []), ...followers],
     }
     for (const each of members) joined.set(each, whole)

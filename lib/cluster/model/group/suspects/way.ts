@@ -3,6 +3,7 @@
 import { locateDefect } from '../../../../balancers/defect.ts'
 import { sumPresent } from '../../../../balancers/traffic/traffic.ts'
 import { type Pool, type Server, splitAddress } from '../../../../balancers/tree.ts'
+import { addressesOf } from '../../../../core/address.ts'
 import { namesOf, unique } from '../../../../core/lists.ts'
 import type { Part } from '../../../../core/part.ts'
 import { shortenKey } from '../../../../core/service.ts'
@@ -97,7 +98,7 @@ export function findWay(
     ...names,
     `${cause.values.address ?? ''}`,
     ...context.realServers.flatMap(({ name, addresses }) => (servers.has(name) ? addresses : [])),
-    ...down.map(({ address }) => address),
+    ...addressesOf(down),
   ]
   const words = new Set(
     named
@@ -144,9 +145,7 @@ export function findWay(
       ? ['certificate']
       : (findRule(cause.check, cause.rule === 'standby-unready' ? `${cause.values.reason}` : cause.rule)
           ?.blames ?? []),
-    usesIpv6: (vips.length > 0 ? vips : context.vips.map(({ address }) => address)).some(each =>
-      each.includes(':'),
-    ),
+    usesIpv6: (vips.length > 0 ? vips : addressesOf(context.vips)).some(each => each.includes(':')),
   }
 }
 
