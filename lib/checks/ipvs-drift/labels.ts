@@ -11,15 +11,9 @@ export function listDriftLabels(options: DriftOptions, facts?: DriftFacts): stri
   const expected = facts?.expected.ok ? facts.expected.value : undefined
   const table = facts?.table.ok && !facts.table.value.noModule ? facts.table.value : undefined
   // Such a table may have the format of `ipvsadm -Sn`, which has no labels for the connections.
-  // An unreadable --table gets the labels of the usual format.
-  const saved = options.table !== undefined || undefined
-  const source = saved
-    ? (table?.source ?? (expected && 'proc'))
-    : expected?.global.ipvsNamespace === undefined
-      ? 'proc'
-      : table?.source
+  const source = (options.table ?? expected?.global.ipvsNamespace) === undefined ? 'proc' : table?.source
   if (source === undefined) return []
-  const empty: TableFacts = { from: '', source, services: [], saved }
+  const empty: TableFacts = { from: '', source, services: [], saved: table?.saved }
   const list = (services: readonly ServiceDrift[]): string[] =>
     [
       ...metricsOf({ services, strays: [] }, empty, 0, options),

@@ -124,19 +124,22 @@ describe('check_ipvs_drift', () => {
   }
   const healthy: string = tableOf(server('0B', 1), server('0C', 2))
 
-  test.each(['', all])('an unreadable --table keeps the labels: %s', async options => {
-    const measureSaved = (files: Record<string, string>) => {
-      const { probes, argv } = makeHost({ config: web, files })
-      return measure(
-        `check_ipvs_drift ${argv.join(' ')} --table /t ${options.replace('--counters', '')}`,
-        probes,
-      )
-    }
-    const { labels } = await measureSaved({ '/t': healthy })
-    expect(labels).toContain('real_servers_up')
-    for (const files of [{ '/t': 'junk\n' }, { '/t': '' }, {}] as Record<string, string>[])
-      expect(await measureSaved(files)).toMatchObject({ state: 'UNKNOWN', labels })
-  })
+  test.each(['', all])(
+    'an unreadable --table gives no labels, because its format decides them: %s',
+    async options => {
+      const measureSaved = (files: Record<string, string>) => {
+        const { probes, argv } = makeHost({ config: web, files })
+        return measure(
+          `check_ipvs_drift ${argv.join(' ')} --table /t ${options.replace('--counters', '')}`,
+          probes,
+        )
+      }
+      const { labels } = await measureSaved({ '/t': healthy })
+      expect(labels).toContain('real_servers_up')
+      for (const files of [{ '/t': 'junk\n' }, { '/t': '' }, {}] as Record<string, string>[])
+        expect(await measureSaved(files)).toMatchObject({ state: 'UNKNOWN', labels: [] })
+    },
+  )
 
   test.each([web, withSorry(''), withSorry('sorry_server_inhibit')])(
     'the file decides the labels, and the table does not (%#)',
