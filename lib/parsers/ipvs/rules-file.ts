@@ -66,6 +66,8 @@ const maxLineLength: number = 4_000
 /** @param byShell a shell runs the file: it knows comments and paths, and continues after each mistake */
 export function parseRulesFile(text: string, host: RulesHost, byShell = false): Rules {
   const table = new Map<string, ServiceDraft>()
+  // The table has these virtual servers, but the kernel has refused them.
+  const refused = new Set<string | undefined>()
   const problems = new Map<RulesProblem['effect'], RulesProblem>()
   let servedAtStop: ReadonlySet<string> | undefined
   let isComplete = true
@@ -105,10 +107,11 @@ export function parseRulesFile(text: string, host: RulesHost, byShell = false): 
     if (rule instanceof TableError) isComplete = false
     else if (rule !== undefined) {
       const key: string | undefined = rule.entry && formatService(rule.entry.service)
-      if (rule.command === '-L' && key !== undefined && !table.has(key) && !byShell)
+      if (rule.command === '-L' && key !== undefined && (!table.has(key) || refused.has(key)) && !byShell)
         note('stops', `-L cannot find ${key}`)
       const refusal: string | undefined = applyRule(rule, table, host.schedulers ?? [])
       if (refusal !== undefined) note('skips', refusal)
+      if (rule.command === '-A') refused[refusal === undefined ? 'delete' : 'add'](key)
     }
   }
   return {

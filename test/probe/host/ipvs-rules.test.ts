@@ -79,3 +79,11 @@ test.each([
 ])('without #!, only the name %s tells whether a shell runs the file', async (path, problems) => {
   expect((await read('/sbin/ipvsadm -A -f 1\n', {}, path)).problems).toMatchObject(problems)
 })
+
+test.each([
+  ['', ['skips', 'stops']],
+  ['-A -f 1 -s rr\n', ['skips']],
+])('ipvsadm stops at -L if the kernel has refused its virtual server: %j', async (between, effects) => {
+  const { problems } = await read(`-A -f 1 -s nosuch\n${between}-L -f 1\n`)
+  expect(problems.map(({ effect }) => effect)).toEqual(effects)
+})
