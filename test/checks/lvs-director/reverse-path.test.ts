@@ -60,6 +60,18 @@ const found = '198.51.100.0/24 5/s'
 test.each<[string, (step: number) => Step, Director, string]>([
   ['clients of the inner network arrive on eth0', innerClients, {}, found],
   ['the same on a VLAN', step => ({ ...innerClients(step), trunk: 40 }), { kind: 'vlan' }, found],
+  [
+    'the clients pause for a second',
+    step => (step >= 10 && step < 20 ? { eth0: 40 } : innerClients(step)),
+    {},
+    '198.51.100.0/24 4/s',
+  ],
+  [
+    'other checks keep the inner interface busy at first',
+    step => ({ ...innerClients(step), ...(step < 30 && { eth1: 9 }) }),
+    {},
+    found,
+  ],
   ['a loose rp_filter on eth0', innerClients, { rpFilter: 2 }, 'nothing'],
   [
     'spoofed packets, while the director is the router of that network',

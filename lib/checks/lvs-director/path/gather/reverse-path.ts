@@ -58,8 +58,10 @@ export async function findReversePathLoss(
   return undefined
 }
 
-/** Packets must be dropped in so many seconds in a row: clients repeat theirs, but a burst of strays ends. */
+/** Packets must be dropped in so many seconds: clients repeat theirs, but a burst of strays ends. */
 const minSeconds = 3
+/** A few clients may all pause for a second, and other checks may hide the drops for a while with their own packets. */
+const maxSeconds = 7
 
 /**
  * The hosts of a second network may reach the VIP through a router, and so arrive on the interface of the default route.
@@ -83,23 +85,25 @@ async function findLossOfOtherNetworks(
   const total = route && (await countDrops(probes))
   if (!route || !total || !(await mayBeRising('rp-filter', total, probes, deadline))) return undefined
   const interfaces = await readInterfaces(probes, deadline)
-  let [dropped, located] = [0, 0]
-  for (let second = 0; second < minSeconds; second++) {
+  let [dropped, located, active, idle] = [0, 0, 0, 0]
+  while (located < minSeconds && active + idle < maxSeconds && idle < 2) {
     if (remaining(deadline) < 2 * interval) {
-      noteHaste('the drops of rp_filter', probes)
-      return undefined
+      if (active < minSeconds) noteHaste('the drops of rp_filter', probes)
+      break
     }
     const drops = await watchDrops(name, interfaces.ok ? interfaces.value : [], probes, deadline)
-    if (drops.all === 0) return undefined
-    dropped += drops.all / minSeconds
+    if (drops.all === 0) idle++
+    else active++
+    dropped += drops.all
     located += Math.sign(drops.here)
   }
+  if (active < minSeconds) return undefined
   return {
     interface: name,
     network: route.network,
     networks: [...new Set([route, ...others].map(({ network }) => network))].slice(0, 100),
     via: others.every(({ device }) => device === route.device) ? `${route.device}` : 'other interfaces',
-    dropped: Math.round(dropped),
+    dropped: Math.ceil(dropped / (active + idle)),
     ...(located < minSeconds && { isDoubtful: true }),
   }
 }
