@@ -28,3 +28,8 @@ export function orderBy<Item>(
     return 0
   }
 }
+
+/** For an optional key of a result: JSON omits undefined. */
+export function undefinedIfEmpty<List extends readonly unknown[]>(items: List): List | undefined {
+  return items.length === 0 ? undefined : items
+}

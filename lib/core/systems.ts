@@ -49,6 +49,9 @@ export const networkFolders = { ifupdown: '/etc/network', netplan: '/etc/netplan
 /** The rules files of IPVS that the boot loads. Red Hat overwrites its file with the table when ipvsadm.service stops. */
 export const rulesFiles = { debian: '/etc/ipvsadm.rules', redHat: '/etc/sysconfig/ipvsadm' } as const
 
+/** The systemd unit in the packages of keepalived. */
+export const keepalivedUnit = 'keepalived.service'
+
 const sameNames = {
   iptables: 'iptables',
   ipvsadm: 'ipvsadm',

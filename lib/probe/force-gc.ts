@@ -34,8 +34,7 @@ function watchOldObjects(bytes: number): void {
   setInterval(() => {
     least = Math.min(least, measure())
     if (measure() < least + bytes) return
-    collect ??= exposeCollector()
-    collect()
+    collectGarbage()
     least = measure()
   }, 5_000).unref()
 }

@@ -1,3 +1,4 @@
+import { unique } from '../core/lists.ts'
 import { type Deadline, withinSeconds } from './deadline.ts'
 import { sharedRoutes } from './host/local-addresses.ts'
 import { success } from './outcome.ts'
@@ -50,7 +51,7 @@ function makeBatches(
     const answers = pause(Math.max(0, earliest - deadline.elapsed()), deadline).then(() => {
       open = undefined
       earliest = deadline.elapsed() + (questions.length < crowd.questions ? intervalMs : crowd.intervalMs)
-      return answer([...new Set(questions)])
+      return answer(unique(questions))
     })
     return { questions, answers }
   }

@@ -1,7 +1,8 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { sshVariable } from '../core/ssh-call.ts'
 import { type Family, families, systems } from '../core/systems.ts'
 import { parseFamily } from '../parsers/host/os-release.ts'
+import { readSystemFile } from './attempt.ts'
 
 /** What a hint must know about the host that runs the check. */
 export interface ThisHost {
@@ -23,8 +24,9 @@ export function describeThisHost(): ThisHost {
  */
 export function findFamily(root = ''): Family | undefined {
   return (
-    parseFamily(readText(`${root}/etc/os-release`) ?? readText(`${root}/usr/lib/os-release`) ?? '') ??
-    families.find(family => existsSync(`${root}/usr/bin/${systems[family].installer}`))
+    parseFamily(
+      readSystemFile(`${root}/etc/os-release`) ?? readSystemFile(`${root}/usr/lib/os-release`) ?? '',
+    ) ?? families.find(family => existsSync(`${root}/usr/bin/${systems[family].installer}`))
   )
 }
 
@@ -39,14 +41,6 @@ function findAgentUser(): string | undefined {
     // An import would cost each check time at its start.
     const { uid, username } = process.getBuiltinModule('node:os').userInfo()
     return uid > 0 && (uid < 1000 || process.env[sshVariable] !== undefined) ? username : undefined
-  } catch {
-    return undefined
-  }
-}
-
-function readText(path: string): string | undefined {
-  try {
-    return readFileSync(path, 'utf8')
   } catch {
     return undefined
   }

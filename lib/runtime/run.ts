@@ -20,7 +20,7 @@ import type { AnyMode, Check } from './check.ts'
 import { commonIdle, commonOptions, validateCommon } from './cli/common.ts'
 import { renderHelp } from './cli/help.ts'
 import { describeIdle, describeNeverTriggering, describeUnmatched, type Idle } from './cli/idle.ts'
-import type { Table, Values } from './cli/option.ts'
+import { type Table, takesValue, type Values } from './cli/option.ts'
 import { asksFor, findName, type GivenOption, type Parsed, parseOptions, textsOf } from './cli/parse.ts'
 import { startDeadline } from './clock.ts'
 import { watchComputing } from './cpu-watchdog.ts'
@@ -62,13 +62,15 @@ export async function run(
   surroundings: Surroundings,
 ): Promise<Result> {
   const call = await loadCall(check, argv, surroundings.probes, surroundings.isTerminal)
-  return 'exitCode' in call
-    ? { exitCode: call.exitCode, stdout: call.stdout }
-    : runCall(call, signal, surroundings)
+  return 'exitCode' in call ? withoutReason(call) : runCall(call, signal, surroundings)
 }
 
 /** A command line that checks nothing. Without a reason, it asks for the help or the version. */
 export type Refused = Result & { readonly reason?: string }
+
+export function withoutReason({ exitCode, stdout }: Refused): Result {
+  return { exitCode, stdout }
+}
 
 /** A valid command line. It can run any number of times. */
 export interface Call {
@@ -160,8 +162,7 @@ export function reportOverload(call: Call, reason: string): Result {
 }
 
 export function reportBug(check: Check, error: unknown): Result {
-  const { exitCode, stdout } = unknown(check, describeBug(check, error))
-  return { exitCode, stdout }
+  return withoutReason(unknown(check, describeBug(check, error)))
 }
 
 export function describeBug(check: Check, error: unknown): string {
@@ -451,7 +452,7 @@ function describePasted(call: Call, { state }: Finding): string[] {
   return listGiven(call).flatMap(({ name, typed, value = '' }) => {
     const option = allCount || name === 'not-string' ? table[name] : undefined
     // The message about a missing file has named it.
-    if (option === undefined || !('kind' in option) || option.kind.placeholder === 'FILE') return []
+    if (!takesValue(option) || option.kind.placeholder === 'FILE') return []
     const pasted = blameLookalike(value, () => hasTypographicQuotes(value), option.secret)
     return pasted === undefined ? [] : `the value of ${typed} ${pasted}, unless you mean it`
   })

@@ -10,6 +10,7 @@ import { findServerChanges } from '../../parsers/log/server-changes.ts'
 import { findTransitions } from '../../parsers/log/transitions.ts'
 import { listOutbreaks } from '../../parsers/log/troubles.ts'
 import { readLogOf } from '../../probe/host/keepalived-log.ts'
+import { valueIfOk } from '../../probe/outcome.ts'
 import type { History, LogEvent, Past } from '../wire/answer.ts'
 import { logNotes } from '../wire/write-answer.ts'
 import type { Context } from './run-check.ts'
@@ -27,7 +28,7 @@ export async function readHistory(
 ): Promise<History> {
   const since = deadline.today() - seconds * 1000
   const { keepalived, manager } = director
-  const owner = { running: keepalived.ok ? keepalived.value.running : undefined, manager }
+  const owner = { running: valueIfOk(keepalived)?.running, manager }
   const log = await readLogOf(owner, { since, needed: since, kernel: true, file }, probes, deadline)
   const lines = log.ok ? log.value.lines.filter(line => !isOfNamesake(line, log.value)) : []
   const all = [...listKnown(director), ...listLogged(lines)]
@@ -41,7 +42,7 @@ export async function readHistory(
 
 /** What check_lvs_director knows without the log. */
 function listKnown({ now, uptime, expected }: LocalFacts): LogEvent[] {
-  const newest = expected.ok ? expected.value.newest : undefined
+  const newest = valueIfOk(expected)?.newest
   return [
     ...(uptime.ok ? [note(now - uptime.value * 1000, logNotes.boot)] : []),
     ...(newest === undefined ? [] : [note(newest.modified, `${newest.path} was changed`)]),

@@ -5,16 +5,17 @@ import type { DriftFacts, ExpectedFacts } from '../../checks/ipvs-drift/facts.ts
 import type { LocalFacts } from '../../checks/lvs-director/facts.ts'
 import { withoutQueued } from '../../checks/lvs-director/path/gather/count-answers.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
+import { undefinedIfEmpty } from '../../core/lists.ts'
 import { formatService } from '../../core/service.ts'
 import { formats } from '../../parsers/host/formats.ts'
 import { type Print, summarizeConnections } from '../../parsers/ipvs/connection-sample.ts'
 import { type Connection, parseConnections } from '../../parsers/ipvs/connections.ts'
 import type { TableService } from '../../parsers/ipvs/table.ts'
 import { withinSeconds } from '../../probe/deadline.ts'
-import { readServiceCounters } from '../../probe/host/ipvs.ts'
+import { askCounters } from '../../probe/host/ipvs.ts'
 import { netFolder, readKernelFileStart } from '../../probe/host/sources.ts'
 import { readSysctl } from '../../probe/host/sysctl.ts'
-import type { Failure, Outcome } from '../../probe/outcome.ts'
+import { type Failure, type Outcome, valueIfOk } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { type Kernel, kernelSettings, type Load } from '../../simulation/ipvs/kernel.ts'
 import type { View } from '../wire/answer.ts'
@@ -147,7 +148,7 @@ export async function gatherTraffic(
   }
   const { followConnections } = await import('../../balancers/ipvs/traffic.ts')
   const all = await followConnections({ services, connections, time, oneIn, readAgain }, probes, deadline)
-  return all.length === 0 ? undefined : all
+  return undefinedIfEmpty(all)
 }
 
 const mostSeconds = 2
@@ -167,7 +168,7 @@ export async function gatherCounters(
   if (isTableElsewhere(expected.value, director) || secondsLeft(deadline) < mostSeconds) return undefined
   const { mayAdminister } = await import('../../probe/host/firewall.ts')
   if (!mayUseSudo && !(await mayAdminister(probes))) return undefined
-  const counters = await readServiceCounters(probes, withinSeconds(mostSeconds, deadline))
+  const counters = valueIfOk(await askCounters([], probes, withinSeconds(mostSeconds, deadline)))
   if (counters === undefined) return undefined
   return table.value.services.flatMap(({ service, servers }) => {
     const key = formatService(service)

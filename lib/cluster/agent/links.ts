@@ -1,7 +1,9 @@
 /** What decides whether the kernel removes several VIPs together. */
+
 import { readSetting } from '../../checks/kernel/gather.ts'
 import type { LocalFacts } from '../../checks/lvs-director/facts.ts'
 import { familyOf } from '../../core/address.ts'
+import { undefinedIfEmpty } from '../../core/lists.ts'
 import { networkOf } from '../../core/subnet.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { Link } from '../../simulation/situation.ts'
@@ -38,5 +40,5 @@ export async function describeLinks(
       promotes: setting.ok ? setting.value.all + setting.value.own > 0 : undefined,
     })
   }
-  return links.length > 0 ? links : undefined
+  return undefinedIfEmpty(links)
 }

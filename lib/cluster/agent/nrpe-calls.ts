@@ -2,7 +2,7 @@ import { basename, join } from 'node:path'
 import { splitWords } from '../../core/shell-word.ts'
 import { type NrpeConfig, parseNrpeConfig } from '../../parsers/host/nrpe-config.ts'
 import { type ConfigLocation, locateConfig } from '../../probe/host/keepalived-config.ts'
-import { readTextFile } from '../../probe/host/text-file.ts'
+import { listNames, readTextFile } from '../../probe/host/text-file.ts'
 import type { Probes } from '../../probe/probes.ts'
 
 const fileLimit = 4_000_000
@@ -42,9 +42,8 @@ export async function readNrpe(probes: Probes): Promise<Pick<NrpeConfig, 'comman
 }
 
 async function list(folder: string, probes: Probes): Promise<string[]> {
-  const names = await probes.listFolder(folder, nameLimit)
-  if (!names.ok) return []
-  const entries = names.value.map(name => join(folder, name))
+  const names = await listNames(folder, nameLimit, probes)
+  const entries = names.map(name => join(folder, name))
   const inFolders = entries.filter(path => !path.endsWith('.cfg')).map(path => list(path, probes))
   return [...entries.filter(path => path.endsWith('.cfg')), ...(await Promise.all(inFolders)).flat()]
 }

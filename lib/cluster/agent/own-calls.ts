@@ -9,6 +9,7 @@ import { readModel } from '../../probe/host/config-model.ts'
 import { readInterfaces } from '../../probe/host/iproute.ts'
 import { type ConfigLocation, locateConfig } from '../../probe/host/keepalived-config.ts'
 import { readLocalAddresses } from '../../probe/host/local-addresses.ts'
+import { valueIfOk } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { hasKeepalived, listCalls, listCallsOfDirector, readNrpe } from './nrpe-calls.ts'
 
@@ -62,7 +63,7 @@ async function chooseByConfig(
 ): Promise<Calls> {
   const { instances, virtualServers } = model
   const addresses = await readLocalAddresses('/proc/net', probes)
-  const own = new Set(addresses.ok ? addresses.value : [])
+  const own = new Set(valueIfOk(addresses) ?? [])
   // Many files name a sorry server on the loopback that nobody runs. The plan of a cluster skips it too.
   const isOwnSorry = (address = ''): boolean => own.has(address) && !isOfLoopback(address)
   const isRealServer = virtualServers.some(
@@ -84,18 +85,19 @@ async function chooseByConfig(
   return [...listCallsOfDirector(path).filter(([check = '']) => !needless.includes(check)), ...asRealServer]
 }
 
-const tunnels: readonly string[] = ['tunl0', 'ip6tnl0', 'gre0', 'ip6gre0']
+/** The interfaces that the kernel creates for IPIP and GRE. */
+export const tunnelNames: readonly string[] = ['tunl0', 'ip6tnl0', 'gre0', 'ip6gre0']
 
 /** A real server has its VIPs on lo, on a dummy interface or on a tunnel. */
 async function chooseByVips({ probes, deadline }: Context): Promise<Calls> {
   const interfaces = await readInterfaces(probes, deadline)
-  const all = interfaces.ok ? interfaces.value : []
+  const all = valueIfOk(interfaces) ?? []
   // A tunnel that is up without an address unpacks packets for the VIPs of another interface.
   const hasBareTunnel: boolean = all.some(
-    each => tunnels.includes(each.name) && each.flags.includes('UP') && listVips(each).length === 0,
+    each => tunnelNames.includes(each.name) && each.flags.includes('UP') && listVips(each).length === 0,
   )
   return all.flatMap(each => {
-    const isTunnel: boolean = tunnels.includes(each.name)
+    const isTunnel: boolean = tunnelNames.includes(each.name)
     const words: string[] = listVips(each).flatMap(vip => ['--vip', vip])
     const method: string = isTunnel || hasBareTunnel ? 'TUN' : 'DR'
     return words.length === 0 ? [] : [['check_lvs_realserver', '--method', method, ...words]]
@@ -104,7 +106,7 @@ async function chooseByVips({ probes, deadline }: Context): Promise<Calls> {
 
 /** Only lo, a dummy interface or a tunnel has any. */
 export function listVips({ name, kind, addresses }: Interface): string[] {
-  if (name !== 'lo' && kind !== 'dummy' && !tunnels.includes(name)) return []
+  if (name !== 'lo' && kind !== 'dummy' && !tunnelNames.includes(name)) return []
   return addresses.flatMap(({ address, scope }) =>
     scope === 'link' || /^127\.|^::1$/.test(address) ? [] : address,
   )

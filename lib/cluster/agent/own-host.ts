@@ -9,13 +9,15 @@ import { locateVips } from '../../checks/lvs-director/roles/vip-locations.ts'
 import type { RealServerFacts } from '../../checks/lvs-realserver/facts.ts'
 import { listOwnServices } from '../../checks/lvs-realserver/on-director/readiness.ts'
 import { elsewhere, look } from '../../core/action.ts'
+import { addressesOf, vipsOf } from '../../core/address.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
+import { unique, uniqueBy } from '../../core/lists.ts'
 import { formatService } from '../../core/service.ts'
 import { splitWords } from '../../core/shell-word.ts'
 import { runInTurns, waitUntilIdle } from '../../probe/concurrency.ts'
 import { readLocalAddresses } from '../../probe/host/local-addresses.ts'
-import { readTextFile } from '../../probe/host/text-file.ts'
-import type { Outcome } from '../../probe/outcome.ts'
+import { readHostName } from '../../probe/host/text-file.ts'
+import { type Outcome, valueIfOk } from '../../probe/outcome.ts'
 import type { TableRow } from '../../simulation/situation.ts'
 import type { ClusterOptions } from '../site/options/options.ts'
 import { emptyLayout, listServices } from '../site/plan/layout.ts'
@@ -29,7 +31,15 @@ import { findOwnCalls } from './own-calls.ts'
 import { addConnections, findLocalCall, withoutUntested } from './own-services.ts'
 import { gatherShortages } from './resources/gather.ts'
 import { judgeShortages } from './resources/judge.ts'
-import { type Checked, type Context, factsOf, findSince, type Gathered, runCheck } from './run-check.ts'
+import {
+  type Checked,
+  type Context,
+  factsOf,
+  findSince,
+  type Gathered,
+  listRealServerFacts,
+  runCheck,
+} from './run-check.ts'
 import { watchSegments } from './segments.ts'
 import { gatherServedTraffic } from './served-traffic.ts'
 import { findStandings } from './standing.ts'
@@ -46,22 +56,20 @@ const nothing = describeFailure(
 
 /** Runs all checks of this host. */
 export async function gatherOwnHost(options: ClusterOptions, context: Context): Promise<Gathered> {
-  const name = await readTextFile('/proc/sys/kernel/hostname', 1_000, context.probes)
-  const host = (name.ok ? name.value.trim().split('.', 1)[0] : undefined) || 'localhost'
+  const { probes, deadline } = context
+  const host = (await readHostName(probes)).split('.', 1)[0] || 'localhost'
   const calls =
     options.call.length > 0
       ? options.call.map(splitWords)
       : await findOwnCalls(context, options['no-keepalived'])
   if (calls.length === 0) return { problem: nothing, layout: emptyLayout(host), reports: [], views: [] }
-  const before = await readLocalAddresses('/proc/net', context.probes)
+  const before = await readLocalAddresses('/proc/net', probes)
   // The checks of two directors take different times, but both agents start at the same moment.
   const hasTable = calls.some(([check]) => check === 'check_ipvs_drift')
-  const early = hasTable
-    ? { ...(await readKernel(undefined, context.probes)), time: context.deadline.today() }
-    : undefined
+  const early = hasTable ? { ...(await readKernel(undefined, probes)), time: deadline.today() } : undefined
   const isForServices: boolean = calls.every(each => each.includes('--local-service'))
   // The check reads the proxies in the same moment, so this costs nothing.
-  const proxies = isForServices ? findProxies(context.probes, context.deadline) : undefined
+  const proxies = isForServices ? findProxies(probes, deadline) : undefined
   const sources: SourceReport[] = []
   const noteSource: NoteSource = each => sources.push(each)
   const followSegments = isForServices ? undefined : await watchSegments(context, noteSource)
@@ -77,18 +85,16 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
   const instances = director && listInstances(director, await findMoved(director, before, context))
   const layout =
     director === undefined
-      ? describeRealServer(host, factsOf<RealServerFacts>('check_lvs_realserver', checked))
+      ? describeRealServer(host, listRealServerFacts(checked))
       : describeDirector(host, instances ?? [], drift)
   // The monitoring host names these itself.
   const isAlone = director !== undefined && !options.agent && options.call.length === 0
   const localCall = isAlone ? await findLocalCall(layout, context) : undefined
   if (localCall !== undefined) checked.push(await runCheck(localCall, context))
   const services = listReadiness(checked)
-  const programs = factsOf<RealServerFacts>('check_lvs_realserver', checked).flatMap(
-    ({ local }) => local?.programs ?? [],
-  )
+  const programs = listRealServerFacts(checked).flatMap(({ local }) => local?.programs ?? [])
   const units = await judgeUnits(listUnits(director, programs), context)
-  const served = factsOf<RealServerFacts>('check_lvs_realserver', checked).flatMap(({ local }) =>
+  const served = listRealServerFacts(checked).flatMap(({ local }) =>
     local?.sockets === undefined ? [] : local,
   )
   const shortages = served.length === 0 ? [] : judgeShortages(await gatherShortages(served, proxies, context))
@@ -101,7 +107,7 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
   }
   const mayUseSudo = checked.some(each => each.options?.firewall === true)
   // Only the clock of the monitoring host counts.
-  const time = options.agent ? undefined : context.deadline.today()
+  const time = options.agent ? undefined : deadline.today()
   return {
     layout: { ...layout, isOneHost: true },
     ...(options['leader-script'].length > 0 && { leaderScripts: options['leader-script'] }),
@@ -116,15 +122,12 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
         instances,
         manager: director?.manager,
         table: drift && listRows(drift),
-        kernel: drift && early && (await describeKernel(drift, director, early, context.probes)),
+        kernel: drift && early && (await describeKernel(drift, director, early, probes)),
         counters: drift && (await gatherCounters(drift, director, mayUseSudo, context)),
         ...(director && (await describeAddresses(director, context))),
-        links: director && (await describeLinks(director, context.probes)),
+        links: director && (await describeLinks(director, probes)),
         tunnels: drift && listTunnels(drift),
-        tunnelEnds: await describeTunnelEnds(
-          factsOf<RealServerFacts>('check_lvs_realserver', checked),
-          context,
-        ),
+        tunnelEnds: await describeTunnelEnds(listRealServerFacts(checked), context),
         advertFilter: await findAdvertFilter(director, checked),
         igmpSenders: await findIgmpSenders(director),
         services: services && (await addConnections(services, context)),
@@ -136,11 +139,7 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
                   options.agent ? { ...each, error } : each,
               ),
         served: options.agent
-          ? await gatherServedTraffic(
-              factsOf<RealServerFacts>('check_lvs_realserver', checked),
-              noteSource,
-              context,
-            )
+          ? await gatherServedTraffic(listRealServerFacts(checked), noteSource, context)
           : undefined,
         history,
         // Last, because it may wait for some seconds.
@@ -169,9 +168,8 @@ async function describeAddresses(
   { expected, network, keepalived, ownVips }: LocalFacts,
   { probes }: Context,
 ): Promise<Pick<View, 'addresses' | 'ownVips' | 'routed' | 'macs'>> {
-  if (!expected.ok || !network.ok || (keepalived.ok && keepalived.value.running?.network === 'other'))
-    return {}
-  const vips = new Set(expected.value.instances.flatMap(each => each.vips.map(({ address }) => address)))
+  if (!expected.ok || !network.ok || valueIfOk(keepalived)?.running?.network === 'other') return {}
+  const vips = new Set(vipsOf(expected.value.instances))
   const all = await readLocalAddresses('/proc/net', probes)
   const own = all.ok ? all.value.filter(each => !vips.has(each) && !each.startsWith('fe80:')) : undefined
   return {
@@ -202,9 +200,7 @@ async function findIgmpSenders(director: LocalFacts | undefined): Promise<string
 }
 
 function listReadiness(checked: readonly Checked[]): View['services'] {
-  const own = factsOf<RealServerFacts>('check_lvs_realserver', checked).flatMap(({ local }) =>
-    local?.ownVips === undefined ? [] : local,
-  )
+  const own = listRealServerFacts(checked).flatMap(({ local }) => (local?.ownVips === undefined ? [] : local))
   return own.length === 0 ? undefined : own.flatMap(listOwnServices).map(({ listening: _, ...each }) => each)
 }
 
@@ -219,8 +215,8 @@ async function findMoved(
   before: Outcome<readonly string[]>,
   { probes }: Context,
 ): Promise<ReadonlySet<string>> {
-  if (!network.ok || (keepalived.ok && keepalived.value.running?.network === 'other')) return new Set()
-  const held = new Set(network.value.holdings.map(({ address }) => address))
+  if (!network.ok || valueIfOk(keepalived)?.running?.network === 'other') return new Set()
+  const held = new Set(addressesOf(network.value.holdings))
   const now = await readLocalAddresses('/proc/net', probes)
   if (!now.ok || !before.ok) return new Set()
   // /proc also lists local routes, so an address must be new there.
@@ -289,7 +285,7 @@ function describeDirector(
   drift: DriftFacts | undefined,
 ): Layout {
   const services = drift?.expected.ok === true ? listServices([drift.expected.value]) : []
-  const servers = new Set(services.flatMap(each => each.servers.map(({ address }) => address)))
+  const servers = new Set(services.flatMap(each => addressesOf(each.servers)))
   const vips = [
     ...instances.flatMap(each => [...each.held, ...each.notHeld]),
     ...services.flatMap(({ vip }) => vip ?? []),
@@ -298,7 +294,7 @@ function describeDirector(
     name,
     directors: [{ name, addresses: [] }],
     realServers: [...servers].map(address => ({ name: address, addresses: [address] })),
-    vips: [...new Set(vips)],
+    vips: unique(vips),
     services,
   }
 }
@@ -316,7 +312,7 @@ function describeRealServer(name: string, facts: readonly RealServerFacts[]): La
   return {
     ...emptyLayout(name),
     realServers: [{ name, addresses: [name] }],
-    vips: [...new Set(targets.flatMap(({ vip }) => vip ?? []))],
-    services: [...new Map(services.map(each => [each.key, each])).values()],
+    vips: unique(targets.flatMap(({ vip }) => vip ?? [])),
+    services: uniqueBy(services, ({ key }) => key),
   }
 }

@@ -1,6 +1,5 @@
 /** NRPE takes no arguments, so a new real server cannot learn its services. It checks all that it could serve instead. */
 
-import type { RealServerFacts } from '../../checks/lvs-realserver/facts.ts'
 import { findSigns } from '../../checks/lvs-realserver/redirect/gather/signs.ts'
 import { listPorts } from '../../checks/lvs-realserver/words.ts'
 import { isOfLoopback } from '../../core/address.ts'
@@ -14,7 +13,7 @@ import type { View } from '../wire/answer.ts'
 import type { Snapshot } from '../wire/look.ts'
 import { writeAnswer } from '../wire/write-answer.ts'
 import { findOwnCalls, listVips } from './own-calls.ts'
-import { type Context, factsOf, runCheck } from './run-check.ts'
+import { type Context, listRealServerFacts, runCheck } from './run-check.ts'
 import { describeFailure } from './summarize.ts'
 import { describeTunnelEnds } from './tunnels.ts'
 
@@ -50,7 +49,7 @@ async function checkAll(context: Context): Promise<Pick<Snapshot, 'problem' | 'r
   const checked = await runInTurns(calls, words => runCheck(words, context))
   const isWhole: boolean = ports.length <= most.ports && vips.length <= mostChecked
   const [tunnelEnds, accepted] = await Promise.all([
-    describeTunnelEnds(factsOf<RealServerFacts>(check, checked), context),
+    describeTunnelEnds(listRealServerFacts(checked), context),
     isWhole ? listAccepted(context) : undefined,
   ])
   return {

@@ -1,3 +1,4 @@
+import type { RealServerFacts } from '../../checks/lvs-realserver/facts.ts'
 import { type Action, fix } from '../../core/action.ts'
 import { quote } from '../../core/text.ts'
 import { type Deadline, remaining } from '../../probe/deadline.ts'
@@ -58,6 +59,10 @@ export function factsOf<Facts>(check: string, checked: readonly Checked[]): Fact
   return checked.flatMap(({ report, facts }) =>
     report.check === check && facts !== undefined ? (facts as Facts) : [],
   )
+}
+
+export function listRealServerFacts(checked: readonly Checked[]): RealServerFacts[] {
+  return factsOf('check_lvs_realserver', checked)
 }
 
 /** Seconds of the logs that the page shows without --since. */

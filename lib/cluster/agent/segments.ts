@@ -6,6 +6,7 @@ import { followCounters, type Reading } from '../../balancers/traffic/counters.t
 import { findHarm } from '../../balancers/traffic/harm.ts'
 import { resentLimits, type Traffic } from '../../balancers/traffic/traffic.ts'
 import { splitAddress } from '../../balancers/tree.ts'
+import { orderBy, sumOf } from '../../core/lists.ts'
 import { formats } from '../../parsers/host/formats.ts'
 import { isUnanswered } from '../../parsers/host/neighbour.ts'
 import { type PeerSegments, parsePeerSegments } from '../../parsers/host/resources.ts'
@@ -13,6 +14,7 @@ import { remaining } from '../../probe/deadline.ts'
 import { readKernelCounters } from '../../probe/host/kernel-counters.ts'
 import { readNeighbours } from '../../probe/host/neighbours.ts'
 import { askProgram } from '../../probe/host/sources.ts'
+import { valueIfOk } from '../../probe/outcome.ts'
 import type { Segments } from '../wire/traffic.ts'
 import type { Context } from './run-check.ts'
 
@@ -85,19 +87,19 @@ async function askWitnesses(
     .flatMap(({ config }) => (config.ok ? config.value.pools : []))
     .flatMap(pool => pool.servers)
   const servers = new Set([...realServers, ...backEnds.map(({ address }) => splitAddress(address).host)])
-  const [worst, ...others]: PeerSegments[] = parsePeerSegments(output.ok ? output.value : '')
-  const sum = (key: 'sent' | 'resent'): number => others.reduce((all, each) => all + each[key], 0)
-  const neighbours: string[] = (known.ok ? known.value : [])
+  const [worst, ...others]: PeerSegments[] = parsePeerSegments(valueIfOk(output) ?? '')
+  const sum = (key: 'sent' | 'resent'): number => sumOf(others, each => each[key])
+  const neighbours: string[] = (valueIfOk(known) ?? [])
     .filter(({ mac, state, address }) => mac && !isUnanswered(state) && !address.startsWith('fe80:'))
-    .toSorted((one, other) => (one.updated ?? 0) - (other.updated ?? 0))
+    .toSorted(orderBy(({ updated }) => updated ?? 0))
     .map(({ address }) => address)
     .filter(address => address !== worst?.address || worst.resent === 0 || servers.has(address))
-    .toSorted((one, other) => Number(other === worst?.address) - Number(one === worst?.address))
+    .toSorted(orderBy(address => address !== worst?.address))
     .slice(0, mostNeighbours)
   const replies = await Promise.all(neighbours.map(target => probes.ping({ target, ...sample }, deadline)))
   const pings = replies.flatMap((reply, at) => {
     const server: string | undefined = servers.has(neighbours[at]) ? neighbours[at] : undefined
-    const { sent = 0, received = 0 } = reply.ok ? reply.value : {}
+    const { sent = 0, received = 0 } = valueIfOk(reply) ?? {}
     return received > sent * (1 - lossy.share)
       ? { sent, lost: sent - received < lossy.fewest ? 0 : sent - received, server }
       : []

@@ -5,6 +5,7 @@ import type { NoteSource } from '../../balancers/source.ts'
 import type { RealServerFacts } from '../../checks/lvs-realserver/facts.ts'
 import { socketPlaceOf } from '../../checks/lvs-realserver/service/listening.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
+import { undefinedIfEmpty, uniqueBy } from '../../core/lists.ts'
 import type { View } from '../wire/answer.ts'
 import type { Context } from './run-check.ts'
 
@@ -27,7 +28,7 @@ export async function gatherServedTraffic(
   })
   if (ports.length === 0) return undefined
   const { readServedTraffic } = await import('../../balancers/proxy/served.ts')
-  const unique: ServedPort[] = [...new Map(ports.map(each => [each.key, each])).values()]
-  const all = await readServedTraffic(unique.slice(0, mostPorts), noteSource, probes, deadline)
-  return all.length === 0 ? undefined : all
+  const distinct: ServedPort[] = uniqueBy(ports, ({ key }) => key)
+  const all = await readServedTraffic(distinct.slice(0, mostPorts), noteSource, probes, deadline)
+  return undefinedIfEmpty(all)
 }

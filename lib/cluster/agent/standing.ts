@@ -3,6 +3,7 @@ import type { LocalFacts } from '../../checks/lvs-director/facts.ts'
 import type { LogFacts } from '../../checks/lvs-director/log/facts.ts'
 import type { Candidate, Tracker } from '../../parsers/keepalived/candidate.ts'
 import type { Refusal, TrackingLog } from '../../parsers/log/tracking.ts'
+import { valueIfOk } from '../../probe/outcome.ts'
 import { findPriority } from '../../simulation/vrrp/priority.ts'
 import type { Standing, TrackerState } from '../wire/answer.ts'
 
@@ -30,7 +31,7 @@ export function findStandings(facts: LocalFacts): Map<string, Standing> {
 }
 
 function readLogged(facts: LocalFacts): Logged {
-  const log = facts.log?.ok === true ? facts.log.value : undefined
+  const log = valueIfOk(facts.log)
   const { tracking = { scripts: [], processes: [], priorities: [], refused: [] }, instances = [] } = log ?? {}
   const since = log?.knowsKeepalived === true && log.tracking !== undefined ? log.completeSince : undefined
   // The log is exact to a second.

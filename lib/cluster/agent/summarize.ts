@@ -12,6 +12,7 @@ import {
   worstFirst,
 } from '../../core/finding.ts'
 import type { Gap } from '../../core/gap.ts'
+import { unique } from '../../core/lists.ts'
 import { say, spell } from '../../core/phrase.ts'
 import { shorten } from '../../core/text.ts'
 import type { Report, SentProblem } from '../wire/answer.ts'
@@ -134,7 +135,7 @@ function listMentions({ realServers = [], vips = [], services = [] }: About): st
     const endpoint = key.startsWith('FWM') ? undefined : parseEndpoint(key.slice(key.indexOf(' ') + 1))
     return endpoint === undefined ? key : `${endpoint.host} ${endpoint.port ?? 0}`
   })
-  return [...new Set([...realServers, ...vips, ...endpoints])]
+  return unique([...realServers, ...vips, ...endpoints])
     .slice(0, mostMentions)
     .map(each => shorten(each, 300))
 }

@@ -1,10 +1,13 @@
 import type { DriftFacts } from '../../checks/ipvs-drift/facts.ts'
 import type { RealServerFacts } from '../../checks/lvs-realserver/facts.ts'
 import { listDevices } from '../../checks/lvs-realserver/tunnel/devices.ts'
+import { addressesOf } from '../../core/address.ts'
 import { groupAlike } from '../../core/group-alike.ts'
+import { unique } from '../../core/lists.ts'
 import { formatService } from '../../core/service.ts'
 import { servicesOf } from '../../parsers/keepalived/services.ts'
 import { readFouPorts } from '../../probe/host/iproute.ts'
+import { valueIfOk } from '../../probe/outcome.ts'
 import type { SentTunnel, TunnelEnds } from '../wire/tunnels.ts'
 import type { Context } from './run-check.ts'
 
@@ -21,7 +24,7 @@ export function listTunnels({ expected }: DriftFacts): SentTunnel[] | undefined 
       .values()
       .flatMap(same => {
         const { tunnel = { type: 'ipip' as const } } = same[0]
-        const realServers: string[] = same.map(({ address }) => address)
+        const realServers: string[] = addressesOf(same)
         return servicesOf(block).map(service => ({
           service,
           way: { tunnel, inner: service.family, realServers },
@@ -32,7 +35,7 @@ export function listTunnels({ expected }: DriftFacts): SentTunnel[] | undefined 
   if (groups.length === 0) return undefined
   return groups.slice(0, most.groups).map(same => ({
     ...same[0].way,
-    vips: [...new Set(same.flatMap(({ service }) => (service.kind === 'address' ? service.address : [])))],
+    vips: unique(same.flatMap(({ service }) => (service.kind === 'address' ? service.address : []))),
     services: same.map(({ service }) => formatService(service)),
   }))
 }
@@ -50,5 +53,5 @@ export async function describeTunnelEnds(
   const devices = listDevices(facts)
   if (devices.length > most.devices) return undefined
   const ports = await readFouPorts(probes, deadline)
-  return { devices, ports: ports.ok ? ports.value : undefined }
+  return { devices, ports: valueIfOk(ports) }
 }

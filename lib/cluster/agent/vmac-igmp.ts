@@ -3,6 +3,7 @@
 import type { LocalFacts } from '../../checks/lvs-director/facts.ts'
 import { betweenDirectors, out } from '../../checks/lvs-director/packet-filter/packets-to-follow.ts'
 import { familyOf } from '../../core/address.ts'
+import { namesOf } from '../../core/lists.ts'
 import { mayStop } from '../../parsers/firewall/follow.ts'
 
 const report = {
@@ -25,5 +26,5 @@ export function listIgmpSenders({ expected, packetFilter }: LocalFacts): string[
   const senders = sending.filter(
     ({ ownInterface = '' }) => !mayStop(firewall.value.ruleset, out, { ...report, out: [ownInterface] }),
   )
-  return senders.map(({ name }) => name)
+  return namesOf(senders)
 }

@@ -15,6 +15,7 @@ import {
   type Sources,
 } from '../../parsers/keepalived/sources.ts'
 import { expand } from '../../parsers/keepalived/syntax/expand.ts'
+import { attempt } from '../attempt.ts'
 import { type Deadline, remaining } from '../deadline.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import {
@@ -115,7 +116,7 @@ export function watchConfigFiles(
 ): { readonly outcome: Outcome<ConfigFiles>; isCurrent(): boolean } {
   const findId = () => configId ?? findOwnId()
   const id = findId()
-  for (let attempt = 1; ; attempt++) {
+  for (let tries = 1; ; tries++) {
     const reading: Reading = {
       deadline,
       files: new Map(),
@@ -136,7 +137,7 @@ export function watchConfigFiles(
       id,
       typeof reader === 'string' ? { version: reader } : readVersion(reader),
     )
-    if (outcome.ok && attempt < attemptLimit && !stamps.areUnchanged()) continue
+    if (outcome.ok && tries < attemptLimit && !stamps.areUnchanged()) continue
     const isCurrent = () =>
       stamps.areOld && stamps.areUnchanged() && searches.every(isSame => isSame()) && findId() === id
     return { outcome, isCurrent }
@@ -242,9 +243,9 @@ function readIncluded(reading: Reading, { folder, pattern }: IncludeRequest): So
 
 /** A file with the name used here, and with the content from the first time it was read. */
 function readSource(reading: Reading, path: string, absolute: string): SourceFile {
-  const identity = nameOnHost(tryTo(() => reading.root + realPathOf(absolute)) ?? absolute)
+  const identity = nameOnHost(attempt(() => reading.root + realPathOf(absolute)) ?? absolute)
   const known = reading.files.get(identity)
-  const folder = tryTo(() => realPathOf(dirname(absolute))) ?? dirname(splitRoot(absolute).inner)
+  const folder = attempt(() => realPathOf(dirname(absolute))) ?? dirname(splitRoot(absolute).inner)
   if (known !== undefined) return { ...known, path, folder }
   const about = reading.stamps.stat(absolute)
   const file = { path, folder, identity, ...readContent(reading, absolute, about) }
@@ -257,17 +258,18 @@ function readContent(
   absolute: string,
   about: Stats | Error,
 ): Pick<SourceFile, 'status' | 'text'> {
-  if (about instanceof Error) return { status: isDenied(about) ? 'unreadable' : 'irregular', text: '' }
-  if (about.isDirectory()) return { status: 'directory', text: '' }
-  if (!about.isFile()) return { status: 'irregular', text: '' }
-  if ((about.mode & 0o111) !== 0) return { status: 'executable', text: '' }
+  const withoutText = (status: SourceFile['status']) => ({ status, text: '' })
+  if (about instanceof Error) return withoutText(isDenied(about) ? 'unreadable' : 'irregular')
+  if (about.isDirectory()) return withoutText('directory')
+  if (!about.isFile()) return withoutText('irregular')
+  if ((about.mode & 0o111) !== 0) return withoutText('executable')
   const left = fileLimit - reading.bytes
   if (about.size > left) {
     reading.excess = `the files have more than ${fileLimit} bytes`
-    return { status: 'unreadable', text: '' }
+    return withoutText('unreadable')
   }
   const content = readFile(absolute, left)
-  if (!content.ok) return { status: 'unreadable', text: '' }
+  if (!content.ok) return withoutText('unreadable')
   reading.bytes += content.value.length
   return { status: 'read', text: content.value.toString('latin1') }
 }
@@ -279,14 +281,6 @@ function isMissing(path: string): boolean {
 
 function isDenied(about: Stats | Error): boolean {
   return about instanceof Error && /^(EACCES|EPERM)$/.test(codeOf(about))
-}
-
-function tryTo<T>(act: () => T): T | undefined {
-  try {
-    return act()
-  } catch {
-    return undefined
-  }
 }
 
 function tooLate(path: string, { seconds }: Deadline): Failure {
@@ -321,7 +315,7 @@ function explainDenied(given: string): Failure {
   if (root !== '') return explainContainer(root, inner)
   // A user who may not enter a folder cannot see anything in it.
   const folder = listParents(resolve(path)).find(each => isDenied(statOf(`${each}/.`)))
-  const user = tryTo(() => userInfo().username) ?? String(process.geteuid?.() ?? '')
+  const user = attempt(() => userInfo().username) ?? String(process.geteuid?.() ?? '')
   const grant = grantAccess(user, 'r', path)
   const hint = [
     folder === undefined

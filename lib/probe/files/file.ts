@@ -88,7 +88,7 @@ function hintFor(path: string): Hint {
   const word = quoteWord(path)
   if (/^\/(?:proc|sys)\//.test(path)) return [look('Check who may read it', `ls -l ${word}`)]
   return [
-    fix('Give the user of the check access', `${grantAccess(describeThisHost().user, 'r', path)}`),
+    fix('Give the user of the check access', grantAccess(describeThisHost().user, 'r', path)),
     look('If that is not enough, check the folders', `namei -l ${word}`),
   ]
 }

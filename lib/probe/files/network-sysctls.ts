@@ -1,6 +1,7 @@
 /** Hundreds of small files. Through readFile(), they would cost as much as a whole check. */
-import { readdirSync, readFileSync } from 'node:fs'
-import { attempt } from './store.ts'
+
+import { readdirSync } from 'node:fs'
+import { attempt, readSystemFile } from '../attempt.ts'
 
 /** Secrets, counters, second names, and lists of modules. The kernel logs a warning if somebody reads one of the last two. */
 const skipped: RegExp =
@@ -22,7 +23,7 @@ export function readNetworkSysctls(links: readonly string[], usesIpv6: boolean):
         !prefix.startsWith('net.ipv6') ||
         /^(?:disable_ipv6|bindv6only)$/.test(entry.name)
       ) {
-        const text: string | undefined = attempt(() => readFileSync(`${path}/${entry.name}`, 'utf8'))
+        const text: string | undefined = readSystemFile(`${path}/${entry.name}`)
         if (text !== undefined) values.set(name, text.trim().replaceAll('\t', ' '))
       }
     }

@@ -3,7 +3,7 @@ import { PassThrough, type Readable } from 'node:stream'
 import { createGunzip, createZstdDecompress } from 'node:zlib'
 import { type Deadline, raceDeadline } from '../deadline.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
-import { killGroup, locateProgram } from '../programs/command.ts'
+import { hasEnded, killGroup, locateProgram } from '../programs/command.ts'
 import { startGuarded } from '../programs/kill-children.ts'
 import type { Packer } from './packers.ts'
 
@@ -49,7 +49,7 @@ export async function unpackEnd(
   child.once('close', code => (code === 0 ? output.end() : output.destroy(new Error(`exit code ${code}`))))
   child.stdin?.on('error', () => undefined).end(packed)
   const end = await keepEnd(output, limits, deadline)
-  if (child.exitCode === null && child.signalCode === null) killGroup(child, packer)
+  if (!hasEnded(child)) killGroup(child, packer)
   child.stdout?.destroy()
   return end
 }

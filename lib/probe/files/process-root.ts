@@ -1,6 +1,7 @@
-import { lstatSync, readFileSync, readlinkSync, realpathSync, statSync } from 'node:fs'
+import { lstatSync, readlinkSync, realpathSync, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { findHostSide, isWithin, type Mount, parseMounts } from '../../parsers/host/mounts.ts'
+import { readSystemFile } from '../attempt.ts'
 
 /**
  * A path in `/proc/PID/root` names a file as that process sees it. The kernel would follow absolute links there into the
@@ -126,9 +127,5 @@ function mountsOf(root: string): Mounts {
 }
 
 function readMounts(process: string): Mount[] {
-  try {
-    return parseMounts(readFileSync(`${process}/mountinfo`, 'utf8'))
-  } catch {
-    return []
-  }
+  return parseMounts(readSystemFile(`${process}/mountinfo`) ?? '')
 }

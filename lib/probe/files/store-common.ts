@@ -1,8 +1,10 @@
 /** Texts that are true for every user, such as descriptions. They are in the store, but the group of the monitoring system may read them. */
+
 import { lutimesSync } from 'node:fs'
+import { unique } from '../../core/lists.ts'
+import { attempt } from '../attempt.ts'
 import { type Outcome, success } from '../outcome.ts'
 import {
-  attempt,
   enter,
   type Found,
   findCommonPlace,
@@ -49,7 +51,7 @@ export function readCommon(name: string, limit: number): Outcome<StoredText> {
   // 0.10.0 has stored the texts of all users in the common folder.
   const places: Place[] = [
     ...listPlaces(),
-    ...[...new Set([own, 0, ...foreign])].map(findCommonPlace),
+    ...unique([own, 0, ...foreign]).map(findCommonPlace),
     ...foreign.flatMap(id => listPlaces(id)),
   ]
   for (const { place } of findFiles(places, name)) {

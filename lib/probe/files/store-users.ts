@@ -1,7 +1,8 @@
-import { readdirSync, readFileSync, statSync } from 'node:fs'
+import { readdirSync, statSync } from 'node:fs'
 import { readerStore } from '../../core/door.ts'
+import { unique } from '../../core/lists.ts'
+import { attempt, readSystemFile } from '../attempt.ts'
 import {
-  attempt,
   findCommonFolder,
   findOwnId,
   listPlaces,
@@ -16,11 +17,11 @@ const monitoringUsers: readonly string[] = ['nagios', 'icinga', 'naemon']
 
 /** The users of the monitoring systems on this host. The unit of `serve` gives the common folder to its user, whatever its name is. */
 export function listMonitoringIds(): number[] {
-  const users: string = attempt(() => readFileSync('/etc/passwd', 'utf8')) ?? ''
+  const users: string = readSystemFile('/etc/passwd') ?? ''
   const ids: number[] = monitoringUsers.map(name =>
     Number(new RegExp(`^${name}:[^:]*:(\\d+):`, 'm').exec(users)?.[1]),
   )
-  return [...new Set([...ids, attempt(() => statSync(findCommonFolder()).uid) ?? 0])].filter(id => id > 0)
+  return unique([...ids, attempt(() => statSync(findCommonFolder()).uid) ?? 0]).filter(id => id > 0)
 }
 
 /**
@@ -28,7 +29,7 @@ export function listMonitoringIds(): number[] {
  * nagios too, so that one comes last. undefined for an ordinary user, whose group may contain everybody.
  */
 export function findReadingGroup(): number | undefined {
-  const users: string = attempt(() => readFileSync('/etc/passwd', 'utf8')) ?? ''
+  const users: string = readSystemFile('/etc/passwd') ?? ''
   const [own, ids] = [findOwnId(), listMonitoringIds()]
   const owner: number | undefined = attempt(() => statSync(findCommonFolder()).uid)
   const id: number | undefined =

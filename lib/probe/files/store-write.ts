@@ -19,10 +19,10 @@ import {
 import { fix, type Hint, look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { quote } from '../../core/text.ts'
+import { attempt } from '../attempt.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import { codeOf, explainSystemError } from '../system-error.ts'
 import {
-  attempt,
   enter,
   findCommonFolder,
   findFiles,

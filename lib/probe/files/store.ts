@@ -15,6 +15,7 @@ import {
   type Stats,
 } from 'node:fs'
 import { formatSize } from '../../core/limits.ts'
+import { attempt } from '../attempt.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import { codeOf, explainSystemError } from '../system-error.ts'
 
@@ -108,14 +109,6 @@ export function enter<T>({ folder, owner, isCommon }: Place, work: (path: string
     return work(existsSync(pinned) ? pinned : folder)
   } finally {
     closeSync(descriptor)
-  }
-}
-
-export function attempt<T>(work: () => T): T | undefined {
-  try {
-    return work()
-  } catch {
-    return undefined
   }
 }
 

@@ -112,7 +112,7 @@ export class StoredFile<Value> {
 
   /** Whether an entry of this time still counts. */
   isFresh(time: number, now: number): boolean {
-    const { lifetime, maxAhead = 0 } = this.#declared
+    const { lifetime = Number.POSITIVE_INFINITY, maxAhead = 0 } = this.#declared
     return time <= now + maxAhead && now - time <= lifetime
   }
 

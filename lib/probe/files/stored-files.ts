@@ -23,8 +23,8 @@ export interface Declaration {
    * `not root`: the monitoring system loads the file of root, but no other user loads that of the monitoring system.
    */
   readonly readers: 'owner' | 'monitoring' | 'not root'
-  /** Milliseconds for which an entry counts. */
-  readonly lifetime: number
+  /** Milliseconds for which an entry counts. By default, it counts until it is replaced. */
+  readonly lifetime?: number
   /** Milliseconds that an entry may be in the future. A later time shows that the clock has been set back. */
   readonly maxAhead?: number
   /** The default is 1 MB. */
@@ -38,7 +38,6 @@ export interface Declaration {
 const MB: number = 1_000_000
 const hour: number = 3_600_000
 const day: number = 24 * hour
-const untilReplaced: number = Number.POSITIVE_INFINITY
 
 const counters: Shape = [['string', 'number', [['number', 'number', 'number']]]]
 const keepalived: Shape = {
@@ -81,27 +80,10 @@ export const storedFiles = {
   // Directors and real servers save these files.
   counters: { name: '*', schema: counters, readers: 'monitoring', lifetime: hour, maxAhead: 1_000 },
   /** The agent must not choose what root reads or pastes. */
-  keepalived: { name: 'keepalived-of-*', schema: keepalived, readers: 'not root', lifetime: untilReplaced },
-  logLines: {
-    name: 'states-of-keepalived-*',
-    schema: logLines,
-    readers: 'not root',
-    lifetime: untilReplaced,
-  },
-  traffic: {
-    name: 'traffic-*',
-    schema: traffic,
-    readers: 'owner',
-    lifetime: untilReplaced,
-    maxBytes: 8 * MB,
-  },
-  visitors: {
-    name: 'visitors-*',
-    schema: visitors,
-    readers: 'owner',
-    lifetime: untilReplaced,
-    maxBytes: 8 * MB,
-  },
+  keepalived: { name: 'keepalived-of-*', schema: keepalived, readers: 'not root' },
+  logLines: { name: 'states-of-keepalived-*', schema: logLines, readers: 'not root' },
+  traffic: { name: 'traffic-*', schema: traffic, readers: 'owner', maxBytes: 8 * MB },
+  visitors: { name: 'visitors-*', schema: visitors, readers: 'owner', maxBytes: 8 * MB },
   ipvsEntries: {
     name: 'ipvs-entries',
     schema: 'text',
@@ -117,7 +99,6 @@ export const storedFiles = {
     name: 'own-settings-*',
     schema: 'text',
     readers: 'owner',
-    lifetime: untilReplaced,
     maxBytes: limits.unpackedSettings,
   },
   /** Rules may come from a directory server, which shows no change. Without this file, sudo may send a mail in each run. */
@@ -130,27 +111,21 @@ export const storedFiles = {
   },
 
   // The monitoring host saves these files.
-  description: { name: '*', schema: 'text', readers: 'monitoring', lifetime: untilReplaced },
-  descriptionCalls: { name: '*-calls', schema: 'text', readers: 'monitoring', lifetime: untilReplaced },
-  nrpeVersion: { name: 'nrpe-*', schema: 'text', readers: 'monitoring', lifetime: untilReplaced },
+  description: { name: '*', schema: 'text', readers: 'monitoring' },
+  descriptionCalls: { name: '*-calls', schema: 'text', readers: 'monitoring' },
+  nrpeVersion: { name: 'nrpe-*', schema: 'text', readers: 'monitoring' },
   /** root pastes this command. */
-  objectsCommand: { name: '*', schema: 'text', readers: 'not root', lifetime: untilReplaced },
-  usedPools: { name: 'pools-*', schema: 'wire', readers: 'monitoring', lifetime: untilReplaced },
+  objectsCommand: { name: '*', schema: 'text', readers: 'not root' },
+  usedPools: { name: 'pools-*', schema: 'wire', readers: 'monitoring' },
   settings: { name: 'settings-*', schema: 'wire', readers: 'monitoring', lifetime: limits.journalDays * day },
   /** An agent may be silent for a while, so an answer outlasts its request. */
   websites: { name: 'websites-*', schema: 'wire', readers: 'owner', lifetime: 3 * day, maxBytes: 16 * MB },
-  certificates: {
-    name: 'certificates-*',
-    schema: 'wire',
-    readers: 'owner',
-    lifetime: untilReplaced,
-    maxBytes: 16 * MB,
-  },
+  certificates: { name: 'certificates-*', schema: 'wire', readers: 'owner', maxBytes: 16 * MB },
   /** Snapshots and outputs for the other services. Each reader limits their age with --shared. */
-  shared: { name: '*', schema: 'text', readers: 'owner', lifetime: untilReplaced, maxBytes: 64 * MB },
+  shared: { name: '*', schema: 'text', readers: 'owner', maxBytes: 64 * MB },
   /** The history and the pager keep a limited number of files. */
-  history: { name: 'history.*', schema: 'text', readers: 'owner', lifetime: untilReplaced, maxBytes: 8 * MB },
-  pager: { name: 'pager.*', schema: 'text', readers: 'owner', lifetime: untilReplaced },
+  history: { name: 'history.*', schema: 'text', readers: 'owner', maxBytes: 8 * MB },
+  pager: { name: 'pager.*', schema: 'text', readers: 'owner' },
   /** Two runs may end in the wrong order. Most kinds of sightings expire sooner. */
   sightings: {
     name: 'sightings-*',
@@ -162,10 +137,10 @@ export const storedFiles = {
   },
 
   // Only 0.12.0 saves these files. A run without sightings loads them.
-  spells: { name: 'spells-*', schema: 'wire', readers: 'monitoring', lifetime: untilReplaced },
-  onsets: { name: 'last-look-*', schema: 'wire', readers: 'monitoring', lifetime: untilReplaced },
-  outages: { name: 'outages-*', schema: 'wire', readers: 'monitoring', lifetime: untilReplaced },
-  replicas: { name: 'replicas-*', schema: 'wire', readers: 'monitoring', lifetime: untilReplaced },
+  spells: { name: 'spells-*', schema: 'wire', readers: 'monitoring' },
+  onsets: { name: 'last-look-*', schema: 'wire', readers: 'monitoring' },
+  outages: { name: 'outages-*', schema: 'wire', readers: 'monitoring' },
+  replicas: { name: 'replicas-*', schema: 'wire', readers: 'monitoring' },
 } as const satisfies Record<string, Declaration>
 
 export type FileKind = keyof typeof storedFiles

@@ -1,4 +1,4 @@
-import { fix, look } from '../../core/action.ts'
+import { look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import {
   isUnderstood,
@@ -11,7 +11,7 @@ import { lacksPermission } from '../../parsers/arp/trouble.ts'
 import type { Deadline } from '../deadline.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
-import { installCommand } from './install-command.ts'
+import { adviseInstall } from './install-command.ts'
 import { explainRefusal, runPrivileged } from './privileged.ts'
 import { explainExit } from './program-output.ts'
 
@@ -29,8 +29,7 @@ export async function listenForAdverts(
   deadline: Deadline,
 ): Promise<Outcome<readonly Sender[]>> {
   const tcpdump = await probes.findProgram('tcpdump')
-  if (!tcpdump.ok)
-    return { ...tcpdump, hint: tcpdump.hint ?? [fix('Install it', await installCommand('tcpdump', probes))] }
+  if (!tcpdump.ok) return { ...tcpdump, hint: tcpdump.hint ?? (await adviseInstall('tcpdump', probes)) }
   const argv = [String(seconds), tcpdump.value, ...tcpdumpArguments(device)]
   const answer = await runPrivileged('timeout', argv, probes, deadline, result =>
     lacksPermission(result.stderr),

@@ -19,7 +19,7 @@ import type { Deadline } from '../deadline.ts'
 import { type Failure, type FailureKind, failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import type { CommandOutcome, CommandResult } from '../programs/command.ts'
-import { installCommand } from './install-command.ts'
+import { adviseInstall, installCommand } from './install-command.ts'
 import { runPrivileged } from './privileged.ts'
 import { explainExit } from './program-output.ts'
 
@@ -160,5 +160,5 @@ function readAnswer(
 /** Adds the package to install if the program is missing. */
 async function withPackage(problem: Failure, program: Tool, probes: Asking): Promise<Failure> {
   if (problem.kind !== 'missing') return problem
-  return { ...problem, hint: [fix('Install it', await installCommand(program, probes))] }
+  return { ...problem, hint: await adviseInstall(program, probes) }
 }

@@ -1,6 +1,7 @@
 import { dirname, resolve } from 'node:path'
 import { defaultConfigs } from '../../parsers/host/keepalived-process.ts'
 import { findHostSide, findMount, type Mount, translatePath } from '../../parsers/host/mounts.ts'
+import { valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { isSameFile, readMounts, readStartFolder } from './processes.ts'
 
@@ -103,7 +104,7 @@ export async function matchContainerFile(
   const { inner, own, ofHost } = sight
   const file = fileOf(container, sight)
   const about = await probes.describeFile(given)
-  const path = (about.ok ? about.value.direct : undefined) ?? resolve(given)
+  const path = valueIfOk(about)?.direct ?? resolve(given)
   const hostSide = file.isCopied ? file.path : findHostSide(inner, own, ofHost)
   if (path === hostSide || (await isSameFile(given, file.source, probes))) return file
   if (!about.ok && about.kind === 'missing') return path === inner ? file : 'other'

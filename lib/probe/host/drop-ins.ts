@@ -1,6 +1,8 @@
+import { unique } from '../../core/lists.ts'
+import { valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { readShared } from '../share.ts'
-import { readTextFile } from './text-file.ts'
+import { listNames, readTextFile } from './text-file.ts'
 
 type Asking = Pick<Probes, 'readFile' | 'listFolder' | 'share'>
 
@@ -26,7 +28,7 @@ export function readSystemdFile(name: string, probes: Asking): Promise<SystemdFi
 async function findFile(name: string, probes: Asking): Promise<SystemdFile | undefined> {
   for (const path of folders.map(folder => `${folder}/${name}`)) {
     const text = await readTextFile(path, 65_536, probes)
-    if (text.ok || text.kind !== 'missing') return { path, text: text.ok ? text.value : undefined }
+    if (text.ok || text.kind !== 'missing') return { path, text: valueIfOk(text) }
   }
   return undefined
 }
@@ -37,8 +39,8 @@ export function readDropIns(name: string, probes: Asking): Promise<readonly Syst
 }
 
 async function findDropIns(name: string, probes: Asking): Promise<SystemdFile[]> {
-  const listed = await Promise.all(folders.map(folder => probes.listFolder(`${folder}/${name}.d`, 1_000)))
-  const names = [...new Set(listed.flatMap(each => (each.ok ? each.value : [])))]
+  const listed = await Promise.all(folders.map(folder => listNames(`${folder}/${name}.d`, 1_000, probes)))
+  const names = unique(listed.flat())
   const dropIns = names.filter(each => each.endsWith('.conf')).toSorted()
   const files = await Promise.all(dropIns.map(each => readSystemdFile(`${name}.d/${each}`, probes)))
   return files.flatMap(file => file ?? [])

@@ -4,10 +4,10 @@ import { dropUnread, hasQueues, parseQueues } from '../../parsers/firewall/queue
 import type { Ruleset } from '../../parsers/firewall/ruleset.ts'
 import type { Deadline } from '../deadline.ts'
 import { noteGap } from '../gaps.ts'
-import { type Failure, failure, type Outcome, success } from '../outcome.ts'
+import { type Failure, failure, type Outcome, success, valueIfOk } from '../outcome.ts'
 import { type Asking, lookAtOutput } from './filter-program.ts'
 import type { FirewallReading } from './firewall-reading.ts'
-import { installCommand } from './install-command.ts'
+import { adviseInstall } from './install-command.ts'
 import { readIpsecPolicies } from './ipsec.ts'
 import { readIptables, type Save, tableOf } from './iptables.ts'
 import { readModules } from './modules.ts'
@@ -19,7 +19,7 @@ import { readTcFilters } from './traffic-control.ts'
 export async function mayAdminister(probes: Asking): Promise<boolean> {
   if (probes.door !== undefined) return true
   const status = await readTextFile('/proc/self/status', 65_536, probes)
-  const [, digits] = /^CapEff:\s*([0-9a-f]+)\n/m.exec(status.ok ? status.value : '') ?? []
+  const [, digits] = /^CapEff:\s*([0-9a-f]+)\n/m.exec(valueIfOk(status) ?? '') ?? []
   if (digits !== undefined) return (BigInt(`0x${digits}`) & 0x1000n) !== 0n
   if (status.ok || status.kind !== 'missing') {
     const text = '/proc/self/status does not show whether this user may read it'
@@ -40,7 +40,7 @@ export async function readFirewall(
 ): Promise<Outcome<FirewallReading>> {
   const nft = (await mayHaveNftables(probes)) ? await listNft(probes, deadline) : undefined
   if (nft?.ok === false && nft.kind !== 'missing') return nft
-  const listed = nft?.ok === true ? nft.value : undefined
+  const listed = valueIfOk(nft)
   const saves: Save[] = []
   const gaps: Failure[] = []
   /** The chains of nftables that iptables-save shows completely: `ip filter INPUT`. */
@@ -84,7 +84,7 @@ async function findNftGap(
   const ofNft = saves.filter(({ variant }) => variant === 'nft')
   if (listings.length === 0) {
     if (ofNft.length > 0 && !ofNft.some(({ hasSkipped }) => hasSkipped)) return undefined
-    const hint = [fix('Install it', await installCommand('nft', probes))]
+    const hint = await adviseInstall('nft', probes)
     return failure('missing', 'the kernel may have rules of nftables, but nft is not installed', hint)
   }
   // Single chains may come and go between the two programs.
@@ -95,9 +95,11 @@ async function findNftGap(
   const [save] = ofNft
   const text = `nft cannot show the rules of iptables in ${joinWords(lost.map(each => quote(each)))}`
   return save === undefined
-    ? failure('missing', `${text}, and iptables-save is not installed`, [
-        fix('Install it', await installCommand('iptables', probes)),
-      ])
+    ? failure(
+        'missing',
+        `${text}, and iptables-save is not installed`,
+        await adviseInstall('iptables', probes),
+      )
     : failure('malformed', `${text}, and ${save.command} does not show them`, lookAtOutput(save.command))
 }
 

@@ -5,6 +5,7 @@ import { type Interface, isLoopback, isRunning } from '../../parsers/host/interf
 import { isPermanent, type Neighbour } from '../../parsers/host/neighbour.ts'
 import { parseRouteError, type RouteEntry } from '../../parsers/host/route.ts'
 import type { Deadline } from '../deadline.ts'
+import { singlePing } from '../net/single-ping.ts'
 import type { Probes } from '../probes.ts'
 import { matchRoute, readInterfaces } from './iproute.ts'
 import { readNeighbours } from './neighbours.ts'
@@ -69,8 +70,7 @@ export async function findFirstHop(
   }
   const link = interfaces.ok ? interfaces.value.find(({ name }) => name === device) : undefined
   if (isUnused(neighbour) && link !== undefined && needsNeighbours(link)) {
-    const request = { target: address, packets: 1, interval: 1, seconds: 1, size: 56 }
-    const reply = await probes.ping(request, deadline)
+    const reply = await probes.ping(singlePing(address), deadline)
     const now = reply.ok ? await findNeighbour() : 'unknown'
     if (now !== 'unknown' && isUnused(now)) return { ...hop, isHeld: true }
   }

@@ -1,9 +1,10 @@
+import { orderBy, unique } from '../../core/lists.ts'
 import { type IdleUnit, parseIdleUnits, unitProperties } from '../../parsers/host/unit-states.ts'
 import type { Deadline } from '../deadline.ts'
 import type { Probes } from '../probes.ts'
 import { readUptime } from './processes.ts'
 import { unitFolders } from './systemd.ts'
-import { readTextFile } from './text-file.ts'
+import { listNames, readTextFile } from './text-file.ts'
 import { findLastError, readUnitLog } from './unit-log.ts'
 
 type Asking = Pick<Probes, 'command' | 'readFile' | 'listFolder'>
@@ -39,13 +40,11 @@ export async function findIdleUnits(
   probes: Asking,
   deadline: Deadline,
 ): Promise<Unit[]> {
-  const inEtc = await listNames('/etc', probes)
+  const inEtc = await listNames('/etc', nameLimit, probes)
   const settingsOf = (unit: string) => nameSettings(unit).filter(each => inEtc.includes(each))
   // systemd forgets a unit that is neither enabled nor running, so the pattern would miss it.
-  const files = (await Promise.all(unitFolders.map(folder => listNames(folder, probes)))).flat()
-  const named = [...new Set(files)].filter(
-    name => /^\w[\w.-]*\.service$/.test(name) && settingsOf(name).length > 0,
-  )
+  const files = (await Promise.all(unitFolders.map(folder => listNames(folder, nameLimit, probes)))).flat()
+  const named = unique(files).filter(name => /^\w[\w.-]*\.service$/.test(name) && settingsOf(name).length > 0)
   const argv = [
     'show',
     '--all',
@@ -58,8 +57,10 @@ export async function findIdleUnits(
     readUptime(probes),
   ])
   const idle = (answer.ok ? parseIdleUnits(answer.value.stdout) : []).toSorted(
-    (one, other) =>
-      order.indexOf(one.state) - order.indexOf(other.state) || (other.ended ?? 0) - (one.ended ?? 0),
+    orderBy(
+      each => order.indexOf(each.state),
+      each => -(each.ended ?? 0),
+    ),
   )
   const found: Unit[] = []
   for (const { unit, state, ended, command, isDisabled } of idle) {
@@ -118,14 +119,9 @@ export async function readSettings(paths: readonly string[], probes: Asking): Pr
     const text = await readTextFile(path, byteLimit, probes)
     if (text.ok) lines.push(text.value.replace(comments, '').match(listening) ?? [])
     else
-      for (const name of await listNames(path, probes))
+      for (const name of await listNames(path, nameLimit, probes))
         if (!skipped.test(name) && (!doubtful.test(name) || enabled.test(`${path}/${name}`)))
           queue.push(`${path}/${name}`)
   }
   return lines.flat()
-}
-
-async function listNames(folder: string, probes: Asking): Promise<readonly string[]> {
-  const names = await probes.listFolder(folder, nameLimit)
-  return names.ok ? names.value : []
 }

@@ -1,3 +1,4 @@
+import { fix, type Hint } from '../../core/action.ts'
 import { install, type Tool, writeFor } from '../../core/systems.ts'
 import type { Probes } from '../probes.ts'
 
@@ -5,4 +6,9 @@ import type { Probes } from '../probes.ts'
 export async function installCommand(program: Tool, probes: Pick<Probes, 'thisHost'>): Promise<string> {
   const { family } = await probes.thisHost()
   return writeFor(family, install(program))
+}
+
+/** The hint for a program that is not installed. */
+export async function adviseInstall(program: Tool, probes: Pick<Probes, 'thisHost'>): Promise<Hint> {
+  return [fix('Install it', await installCommand(program, probes))]
 }

@@ -1,4 +1,4 @@
-import { fix, look } from '../../core/action.ts'
+import { look } from '../../core/action.ts'
 import { admitMessage } from '../../parsers/foreign/admit.ts'
 import { type FouPort, parseFouPorts } from '../../parsers/host/fou-port.ts'
 import type { Interface } from '../../parsers/host/interface.ts'
@@ -15,7 +15,7 @@ import type { Deadline } from '../deadline.ts'
 import { noteGap } from '../gaps.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
-import { installCommand } from './install-command.ts'
+import { adviseInstall } from './install-command.ts'
 import { readOutput } from './program-output.ts'
 
 type Asking = Pick<Probes, 'command' | 'thisHost' | 'noteGap'>
@@ -89,7 +89,7 @@ async function runIp<T>(
   const answer = await probes.command('ip', argv, deadline)
   if (!answer.ok) {
     if (answer.kind !== 'missing') return answer
-    return { ...answer, hint: [fix('Install it', `${await installCommand('ip', probes)}`)] }
+    return { ...answer, hint: await adviseInstall('ip', probes) }
   }
   const output = readOutput(command, answer.value)
   // The kernel has no route, or one of the types unreachable, blackhole or prohibit.

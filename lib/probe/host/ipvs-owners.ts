@@ -1,3 +1,4 @@
+import { addressesOf } from '../../core/address.ts'
 import { formatService } from '../../core/service.ts'
 import type { TableService } from '../../parsers/ipvs/table.ts'
 import type { Deadline } from '../deadline.ts'
@@ -41,7 +42,7 @@ export async function findOtherOwner(
   const interfaces = owner && (await readInterfaces(probes, deadline))
   if (owner === undefined || interfaces?.ok !== true) return undefined
   const { addresses = [] } = interfaces.value.find(({ name }) => name === owner.device) ?? {}
-  const own = selectOwned(services, new Set(addresses.map(({ address }) => address)))
+  const own = selectOwned(services, new Set(addressesOf(addresses)))
   return { program: owner.program, services: own.map(({ service }) => formatService(service)) }
 }
 
@@ -49,9 +50,7 @@ export async function findOtherOwner(
 function selectOwned(services: readonly TableService[], addresses: ReadonlySet<string>): TableService[] {
   const isOnDevice = ({ service }: TableService) =>
     service.kind === 'address' && addresses.has(service.address)
-  const pods = new Set(
-    services.filter(isOnDevice).flatMap(({ servers }) => servers.map(({ address }) => address)),
-  )
+  const pods = new Set(services.filter(isOnDevice).flatMap(({ servers }) => addressesOf(servers)))
   const isNodePort = ({ service, servers }: TableService) =>
     service.kind === 'address' &&
     servers.every(({ forward }) => forward === 'NAT' || forward === 'Local') &&

@@ -1,4 +1,5 @@
 import { fix } from '../../core/action.ts'
+import { unique } from '../../core/lists.ts'
 import { formatService } from '../../core/service.ts'
 import { rulesFiles } from '../../core/systems.ts'
 import { quote } from '../../core/text.ts'
@@ -17,9 +18,9 @@ import { toModel, toVirtualServer } from '../../parsers/ipvs/virtual-servers.ts'
 import type { Model, VirtualServer } from '../../parsers/keepalived/model.ts'
 import type { ConfigFiles } from '../../parsers/keepalived/sources.ts'
 import { type Deadline, remaining, withinSeconds } from '../deadline.ts'
-import { type Failure, failure, type Outcome, success } from '../outcome.ts'
+import { type Failure, failure, type Outcome, success, valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
-import { readTextFile } from './text-file.ts'
+import { listNames, readTextFile } from './text-file.ts'
 
 type RulesProbes = Pick<Probes, 'readFile' | 'describeFile' | 'listFolder' | 'resolve'>
 
@@ -53,7 +54,7 @@ export async function readRules(
   deadline: Deadline,
 ): Promise<RulesFile> {
   const byShell: boolean = isScript(path, text) && !Object.values<string>(rulesFiles).includes(path)
-  const schedulers: string[] = [...new Set(live.map(({ scheduler }) => scheduler))]
+  const schedulers: string[] = unique(live.map(({ scheduler }) => scheduler))
   const parse = (host: RulesHost): Rules => parseRulesFile(text, { ...host, schedulers }, byShell)
   // The first pass collects the names. Most files have none.
   const [hosts, ports] = [new Set<string>(), new Set<string>()]
@@ -88,7 +89,7 @@ async function lookUp(
   deadline: Deadline,
 ): Promise<RulesHost> {
   const services: Outcome<string> = await readTextFile('/etc/services', fileLimit, probes)
-  const ports: ReadonlyMap<string, number> = parseServices(services.ok ? services.value : '')
+  const ports: ReadonlyMap<string, number> = parseServices(valueIfOk(services) ?? '')
   const soon: Deadline = withinSeconds(
     Math.min(maxLookupSeconds, Math.ceil(remaining(deadline) / 500) / 10),
     deadline,
@@ -105,7 +106,7 @@ async function lookUp(
     findHost(name) {
       const answer =
         answers.get(name) ?? failure('unresolved', `the file has more than ${maxHostNames} host names`)
-      const [address, another] = new Set(answer.ok ? answer.value : [])
+      const [address, another] = new Set(valueIfOk(answer) ?? [])
       if (address !== undefined && another === undefined) return address
       // ipvsadm takes the first address, and a name server may change their order with each answer.
       throw new LookupError(
@@ -145,10 +146,10 @@ async function findBootRules(probes: RulesProbes): Promise<string | undefined> {
   const isEnabled: boolean = await exists('/etc/systemd/system/multi-user.target.wants/ipvsadm.service')
   const defaults: Outcome<string> = await readTextFile('/etc/default/ipvsadm', 65_536, probes)
   if (!defaults.ok) return isEnabled ? rulesFiles.redHat : undefined
-  if (new Map(parseEnvironmentFile(defaults.value)).get('AUTO') !== 'true') return undefined
+  if (parseEnvironmentFile(defaults.value).get('AUTO') !== 'true') return undefined
   if (await exists('/usr/lib/systemd/system/ipvsadm.service'))
     return isEnabled ? rulesFiles.debian : undefined
-  const links: Outcome<readonly string[]> = await probes.listFolder('/etc/rc3.d', 10_000)
-  const isDisabled: boolean = links.ok && links.value.some(name => /^K\d\dipvsadm$/.test(name))
+  const links = await listNames('/etc/rc3.d', 10_000, probes)
+  const isDisabled: boolean = links.some(name => /^K\d\dipvsadm$/.test(name))
   return isDisabled ? undefined : rulesFiles.debian
 }

@@ -10,11 +10,11 @@ import type { Table } from '../../parsers/ipvs/table.ts'
 import type { Deadline } from '../deadline.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
-import { installCommand } from './install-command.ts'
+import { adviseInstall } from './install-command.ts'
 import { runPrivileged } from './privileged.ts'
 import { readOutput } from './program-output.ts'
 import { netFolder, readKernelFileStart } from './sources.ts'
-import { parseTextFile, readTextFile } from './text-file.ts'
+import { parseTextFile, readTextOrEmpty } from './text-file.ts'
 
 type Asking = Pick<Probes, 'command' | 'findProgram' | 'readFile' | 'thisHost'>
 
@@ -91,16 +91,10 @@ export async function readLiveStatistics(
   return parseTextFile(path, 1_000_000, parseProcessorStatistics, probes)
 }
 
-/** The counters of each virtual server. Only ipvsadm shows them, and only to root. undefined if they cannot be read. */
-export async function readServiceCounters(
-  probes: Asking,
-  deadline: Deadline,
-): Promise<ReadonlyMap<string, ServiceCounters> | undefined> {
-  const counters = await askCounters([], probes, deadline)
-  return counters.ok ? counters.value : undefined
-}
-
-/** The same, or why they cannot be read. @param enter the words before ipvsadm that lead into another network namespace */
+/**
+ * The counters of each virtual server. Only ipvsadm shows them, and only to root.
+ * @param enter the words before ipvsadm that lead into another network namespace
+ */
 export async function askCounters(
   enter: readonly string[],
   probes: Asking,
@@ -174,7 +168,7 @@ async function runIpvsadm(
 ): Promise<Outcome<string>> {
   const answer = await runPrivileged(program, argv, probes, deadline)
   if (!answer.ok && answer.kind === 'missing') {
-    return failure('missing', answer.text, [fix('Install it', await installCommand('ipvsadm', probes))])
+    return failure('missing', answer.text, await adviseInstall('ipvsadm', probes))
   }
   return answer.ok ? readOutput('ipvsadm', answer.value) : answer
 }
@@ -191,16 +185,15 @@ function readText(text: string, from: string, source?: Table['source']): Outcome
  * `getconf CLK_TCK` shows another value.
  */
 export async function readJiffiesRate(probes: Asking): Promise<number | undefined> {
-  const release = await readTextFile('/proc/sys/kernel/osrelease', 1_000, probes)
-  const name = release.ok ? release.value.trim() : ''
+  const name = (await readTextOrEmpty('/proc/sys/kernel/osrelease', 1_000, probes)).trim()
   if (!/^[\w.+~-]{1,200}$/.test(name)) return undefined
   for (const path of [
     `/boot/config-${name}`,
     `/lib/modules/${name}/config`,
     `/usr/lib/modules/${name}/config`,
   ]) {
-    const text = await readTextFile(path, 4 * 1024 * 1024, probes)
-    const [, digits] = /^CONFIG_HZ=(\d{2,4})$/m.exec(text.ok ? text.value : '') ?? []
+    const text = await readTextOrEmpty(path, 4 * 1024 * 1024, probes)
+    const [, digits] = /^CONFIG_HZ=(\d{2,4})$/m.exec(text) ?? []
     if (digits !== undefined) return Number(digits)
   }
   return undefined

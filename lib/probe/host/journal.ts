@@ -1,5 +1,6 @@
 import { limits } from '../../core/limits.ts'
 import { withTimeout } from '../../core/sudoers-word.ts'
+import { keepalivedUnit } from '../../core/systems.ts'
 import type { LogLine, LogReading } from '../../parsers/log/event.ts'
 import { selectOwnLines } from '../../parsers/log/own-lines.ts'
 import {
@@ -16,7 +17,7 @@ import { advisePermissions } from '../files/grant-access.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import type { CommandResult } from '../programs/command.ts'
-import type { LogRequest } from './log-request.ts'
+import { hasKeepalivedLines, type LogRequest } from './log-request.ts'
 import { askSudo } from './privileged.ts'
 import { explainExit } from './program-output.ts'
 
@@ -40,7 +41,6 @@ const identifiers = [
   'keepalived',
 ]
 
-const usualUnit = 'keepalived.service'
 const journalDenied = 'cannot read the journal: permission denied'
 const emptyJournal: Failure = failure(
   'missing',
@@ -85,13 +85,13 @@ export async function readJournal(
       ? Math.max(request.since, first.value)
       : findBeginning(keepalived.value, others, request.since),
     cutAt: { keepalived: keepalived.value.cut?.time, kernel: kernel.ok ? kernel.value.cut?.time : undefined },
-    knowsKeepalived: own.some(({ source }) => source === 'keepalived'),
+    knowsKeepalived: hasKeepalivedLines(own),
   })
 }
 
 /** The arguments that show the lines of keepalived, newest first. */
 export function keepalivedArguments({
-  unit = usualUnit,
+  unit = keepalivedUnit,
   instance,
   matches,
   journal,
@@ -114,7 +114,7 @@ export function keepalivedArguments({
 
 /** Also selects what journald reports about the unit, such as dropped messages. */
 function withLossNotices(request: LogRequest): readonly string[] {
-  const { matches, unit = matches === undefined ? usualUnit : undefined } = request
+  const { matches, unit = matches === undefined ? keepalivedUnit : undefined } = request
   const argv = keepalivedArguments(request)
   return unit === undefined
     ? argv

@@ -78,17 +78,14 @@ export async function explainSeveral(
       ],
     )
   }
+  const several = `several keepaliveds run with ${quote(files[0] ?? usual)}`
   if (new Set(all.map(({ arguments: { namespace } }) => namespace)).size > 1)
-    return failure(
-      'malformed',
-      `several keepaliveds run with ${quote(files[0] ?? usual)}, but in different namespaces`,
-      [fix('Run the check for each of them, with --pid-file FILE')],
-    )
+    return failure('malformed', `${several}, but in different namespaces`, [
+      fix('Run the check for each of them, with --pid-file FILE'),
+    ])
   if (configId !== undefined || new Set(all.map(({ arguments: { configId } }) => configId)).size === 1)
     return undefined
-  return failure(
-    'malformed',
-    `several keepaliveds run with ${quote(files[0] ?? usual)}, but with different ids`,
-    [fix('Run the check for each of them, with --pid-file FILE or --config-id ID')],
-  )
+  return failure('malformed', `${several}, but with different ids`, [
+    fix('Run the check for each of them, with --pid-file FILE or --config-id ID'),
+  ])
 }

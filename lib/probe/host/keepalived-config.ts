@@ -1,10 +1,11 @@
 import { dirname, resolve } from 'node:path'
 import { fix, orElse } from '../../core/action.ts'
+import { keepalivedUnit } from '../../core/systems.ts'
 import { quote } from '../../core/text.ts'
 import type { ConfigFiles } from '../../parsers/keepalived/sources.ts'
 import type { Deadline } from '../deadline.ts'
 import type { Storing } from '../files/stored-file.ts'
-import { failure, type Outcome, success } from '../outcome.ts'
+import { failure, type Outcome, success, valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { readShared } from '../share.ts'
 import { matchContainerFile } from './container.ts'
@@ -77,12 +78,24 @@ export function locateConfig(
   )
 }
 
+/** Locates the configuration that the options of a check name. */
+export function locateByOptions(
+  {
+    config,
+    'config-id': configId,
+    'pid-file': pidFile,
+  }: Readonly<Record<'config' | 'config-id' | 'pid-file', string | undefined>>,
+  probes: Recalling,
+): Promise<Outcome<ConfigLocation>> {
+  return locateConfig({ config, configId, pidFile }, probes)
+}
+
 async function locate(request: ConfigRequest, probes: Recalling): Promise<Outcome<ConfigLocation>> {
   const { config, configId, pidFile } = request
   const [service, usual] = await Promise.all([readServiceOptions(probes), findDefaultConfig(probes)])
   const host = { service, usual, ofService: service?.config ?? usual }
   const reading = await findKeepalived({ pidFile, config, configId, preferred: host.ofService }, probes)
-  const { running, apart } = reading.ok ? reading.value : {}
+  const { running, apart } = valueIfOk(reading) ?? {}
   if (running === undefined || !(await isStartedByRoot(running.parent.pid, probes))) {
     const location = await locateStopped(request, host, running, probes)
     // A new file for the only keepalived of this host names the scripts of its container.
@@ -180,7 +193,7 @@ async function locateBeside(
     namespace: undefined,
     running,
     programs: await listPrograms(running, probes),
-    other: used.ok ? used.value.path : undefined,
+    other: valueIfOk(used)?.path,
     isExtra: stopped.isExtra,
   }
 }
@@ -254,7 +267,7 @@ export function findManager(
   const folder = manager?.isContainer && !location.isGone ? findFolder(location) : undefined
   if (manager !== undefined) return { ...manager, instance, config, folder }
   if (instance === undefined) return undefined
-  if (!isExtra) return { unit: 'keepalived.service', instance }
+  if (!isExtra) return { unit: keepalivedUnit, instance }
   const options = Object.entries({ '-f': resolve(path), '-i': configId, '-s': location.namespace })
   const words = [
     'keepalived',

@@ -1,3 +1,4 @@
+import { unique } from '../../core/lists.ts'
 import { isKeepalived, readKeepalivedArguments } from '../../parsers/host/keepalived-process.ts'
 import { isAlive, type Process } from '../../parsers/host/processes.ts'
 import { type Outcome, success } from '../outcome.ts'
@@ -47,7 +48,7 @@ async function readChildren(pid: number, probes: Asking): Promise<readonly Proce
     const all = await readAllCandidates(probes)
     return all.ok ? childrenOf(pid, all.value) : undefined
   }
-  const pids = [...new Set(listed.value.split(/\s+/).filter(Boolean).map(Number))]
+  const pids = unique(listed.value.split(/\s+/).filter(Boolean).map(Number))
   const children = await Promise.all(pids.map(each => readCandidate(each, probes)))
   return children.flatMap(each => each?.process ?? [])
 }

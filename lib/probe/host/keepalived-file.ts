@@ -2,11 +2,12 @@ import { resolve } from 'node:path'
 import { fix, orElse } from '../../core/action.ts'
 import { quote } from '../../core/text.ts'
 import { defaultConfigs } from '../../parsers/host/keepalived-process.ts'
-import { failure, type Outcome, success } from '../outcome.ts'
+import { failure, type Outcome, success, valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { type ContainerFile, findContainerFile } from './container.ts'
 import { asContained } from './keepalived-owner.ts'
 import type { Keepalived } from './keepalived-process.ts'
+import { parseStartFolder } from './processes.ts'
 import { readTextFile } from './text-file.ts'
 
 type Asking = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
@@ -43,8 +44,8 @@ export async function resolveConfig(pid: number, config: string, probes: Asking)
   ])
   // describeFile() removes `..` before it follows the link.
   if (here.ok && here.value.direct !== undefined && !config.includes('..')) return success(here.value.direct)
-  const variables = environment.ok ? environment.value.split('\0') : []
-  const folder = variables.find(each => each.startsWith('PWD=/'))?.slice('PWD='.length)
+
+  const folder = parseStartFolder(valueIfOk(environment) ?? '')
   if (folder !== undefined && (await probes.describeFile(resolve(folder, config))).ok)
     return success(resolve(folder, config))
   return failure(

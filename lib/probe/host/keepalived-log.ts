@@ -1,5 +1,6 @@
 import { dirname } from 'node:path'
 import { fix } from '../../core/action.ts'
+import { keepalivedUnit } from '../../core/systems.ts'
 import { findMount, translatePath } from '../../parsers/host/mounts.ts'
 import type { LogReading } from '../../parsers/log/event.ts'
 import type { Deadline } from '../deadline.ts'
@@ -12,6 +13,7 @@ import type { LogRequest } from './log-request.ts'
 import { findLogRoute } from './log-route.ts'
 import { isWrittenDirectly } from './log-silence.ts'
 import { isSameFile, readMounts } from './processes.ts'
+import { listNames } from './text-file.ts'
 
 /** The keepalived whose log is requested. */
 export interface LogOwner {
@@ -58,7 +60,7 @@ async function readOnHost(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<LogReading>> {
-  const route = await findLogRoute(running, request.unit ?? 'keepalived.service', probes, deadline)
+  const route = await findLogRoute(running, request.unit ?? keepalivedUnit, probes, deadline)
   const { namespace, journal: filter } = route
   const log = await readLog({ ...request, namespace, filter, parent: running?.parent.pid }, probes, deadline)
   if (!log.ok || log.value.file === undefined || isWrittenDirectly(log.value, running)) return log
@@ -127,23 +129,19 @@ const nameLimit = 20_000
 
 /** `/var/log/pods/NAMESPACE_POD_UID/CONTAINER/RESTARTS.log`. The name of a link shows which container of the pod it is. */
 async function listPodLogs(pod: string, id: string | undefined, probes: Probes): Promise<string[]> {
-  const list = async (folder: string) => {
-    const names = await probes.listFolder(folder, nameLimit)
-    return names.ok ? names.value : []
-  }
   const pods = await probes.listFolder(podFolder, nameLimit)
   // Reading the folder as a log reports why it is closed.
   if (!pods.ok) return pods.kind === 'denied' ? [podFolder] : []
   const name = pods.value.find(each => each.endsWith(`_${pod}`))
   if (name === undefined) return []
-  const link = (await list(linkFolder)).find(each => each.endsWith(`-${id}.log`))
+  const link = (await listNames(linkFolder, nameLimit, probes)).find(each => each.endsWith(`-${id}.log`))
   const containers = await probes.listFolder(`${podFolder}/${name}`, nameLimit)
   if (!containers.ok) return containers.kind === 'denied' ? [`${podFolder}/${name}`] : []
   const linked = containers.value.filter(each => link?.endsWith(`_${each}-${id}.log`))
   const files: string[] = []
   for (const container of linked.length > 0 ? linked : containers.value.slice(0, 10)) {
     const folder = `${podFolder}/${name}/${container}`
-    const runs = (await list(folder))
+    const runs = (await listNames(folder, nameLimit, probes))
       .filter(each => /^\d+\.log$/.test(each))
       .map(each => Number.parseInt(each, 10))
     files.push(`${folder}/${Math.max(0, ...runs)}.log`)

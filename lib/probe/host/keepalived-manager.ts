@@ -1,10 +1,11 @@
 import { resolve } from 'node:path'
+import { keepalivedUnit } from '../../core/systems.ts'
 import { type ContainerName, parseContainerName, parseStarter } from '../../parsers/host/cgroup.ts'
 import type { Deadline } from '../deadline.ts'
 import type { Probes } from '../probes.ts'
 import type { Keepalived } from './keepalived-process.ts'
+import { readControlGroups } from './processes.ts'
 import { findUnstarted, type Unstarted } from './systemd.ts'
-import { readTextFile } from './text-file.ts'
 
 type Asking = Pick<Probes, 'readFile' | 'describeFile'>
 
@@ -39,8 +40,7 @@ export async function readManager(
   { parent: { pid }, contained }: Keepalived,
   probes: Asking,
 ): Promise<Manager | undefined> {
-  const groups = await readTextFile(`/proc/${pid}/cgroup`, 65_536, probes)
-  const text = groups.ok ? groups.value : ''
+  const text = await readControlGroups(pid, probes)
   const starter = parseStarter(text) ?? ''
   const name = contained ? parseContainerName(text) : undefined
   // A process that somebody has started from another service, such as cron, stays in its group.
@@ -48,7 +48,7 @@ export async function readManager(
     /keepalived|^systemd-nspawn@/.test(starter) || (name !== undefined && !engineUnit.test(starter))
   const unit = isOwn && starter.endsWith('.service') ? starter : undefined
   if (contained) return { isContainer: true, ...name, unit, pid }
-  return unit === undefined || unit === 'keepalived.service' ? undefined : { unit, pid }
+  return unit === undefined || unit === keepalivedUnit ? undefined : { unit, pid }
 }
 
 /** The manager of a keepalived that does not run, if a tool keeps its file in a known place. */
@@ -67,7 +67,7 @@ export async function addUnstarted(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Manager | undefined> {
-  const { unit } = manager ?? { unit: 'keepalived.service' }
+  const { unit } = manager ?? { unit: keepalivedUnit }
   const unstarted = unit === undefined ? undefined : await findUnstarted(unit, false, probes, deadline)
   return unstarted === undefined ? manager : { ...manager, unit, unstarted }
 }

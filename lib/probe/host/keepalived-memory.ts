@@ -1,9 +1,10 @@
 import { resolve } from 'node:path'
 import { openStored, type StoredFile, type Storing } from '../files/stored-file.ts'
+import { valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import type { Manager } from './keepalived-manager.ts'
 import { readProcess } from './processes.ts'
-import { readTextFile } from './text-file.ts'
+import { readTextOrEmpty } from './text-file.ts'
 
 type Recalling = Pick<Probes, 'readFile'> & Storing
 
@@ -42,10 +43,10 @@ function openFile({ config, configId, pidFile }: ConfigRequest, probes: Storing)
 
 async function describeSystem(probes: Recalling): Promise<Stored> {
   const [boot, first] = await Promise.all([
-    readTextFile('/proc/sys/kernel/random/boot_id', 100, probes),
+    readTextOrEmpty('/proc/sys/kernel/random/boot_id', 100, probes),
     readProcess(1, probes),
   ])
-  return { boot: boot.ok ? boot.value.trim() : '', system: first.ok ? first.value.started : undefined }
+  return { boot: boot.trim(), system: valueIfOk(first)?.started }
 }
 
 export async function recallKeepalived(

@@ -5,7 +5,7 @@ import type { KeepalivedArguments } from '../../parsers/host/keepalived-process.
 import type { Mount } from '../../parsers/host/mounts.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
-import { readTextFile } from './text-file.ts'
+import { listNames, readTextFile } from './text-file.ts'
 
 export type ChildRole = 'vrrp' | 'checkers' | 'bfd'
 
@@ -85,8 +85,7 @@ export async function readOwners(
     for (const role of roleNames) await add(`${folder}/${role}.pid`, { role })
   }
   for (const folder of [...folders].filter(each => each.startsWith(pidFolder))) {
-    const names = await probes.listFolder(root + folder, 1_000)
-    for (const name of names.ok ? names.value : []) {
+    for (const name of await listNames(root + folder, 1_000, probes)) {
       const [, process, instance] = /^(keepalived|vrrp|checkers|bfd)_([^/]+)\.pid$/.exec(name) ?? []
       const role = roleNames.find(each => each === process)
       if (instance !== undefined) await add(`${folder}/${name}`, { role, instance })

@@ -1,4 +1,5 @@
 import { resolve } from 'node:path'
+import { keepalivedUnit } from '../../core/systems.ts'
 import { readKeepalivedArguments } from '../../parsers/host/keepalived-process.ts'
 import { baseName } from '../../parsers/host/processes.ts'
 import {
@@ -21,7 +22,6 @@ export interface ServiceOptions {
   readonly namespace: string | undefined
 }
 
-const unit = 'keepalived.service'
 const fileLimit = 65_536
 
 /**
@@ -31,9 +31,9 @@ const fileLimit = 65_536
 export async function readService(
   probes: Asking,
 ): Promise<Omit<ServiceUnit, 'environmentFiles'> | undefined> {
-  const main = await readSystemdFile(`system/${unit}`, probes)
+  const main = await readSystemdFile(`system/${keepalivedUnit}`, probes)
   if (main === undefined) return undefined
-  const texts = [main, ...(await readDropIns(`system/${unit}`, probes))].map(({ text }) => text)
+  const texts = [main, ...(await readDropIns(`system/${keepalivedUnit}`, probes))].map(({ text }) => text)
   if (texts.includes(undefined)) return undefined
   const { command, environment, environmentFiles, folder } = parseServiceUnit(texts.join('\n\n'))
   const variables = new Map(environment)
@@ -60,6 +60,6 @@ export async function readServiceOptions(probes: Asking): Promise<ServiceOptions
 
 /** True if systemd runs this host, and starts the unit at boot. */
 export async function startsAtBoot(probes: Pick<Probes, 'describeFile'>): Promise<boolean> {
-  const paths = ['/run/systemd/system', `/etc/systemd/system/multi-user.target.wants/${unit}`]
+  const paths = ['/run/systemd/system', `/etc/systemd/system/multi-user.target.wants/${keepalivedUnit}`]
   return (await Promise.all(paths.map(path => probes.describeFile(path)))).every(({ ok }) => ok)
 }

@@ -1,5 +1,5 @@
 import { quote } from '../../core/text.ts'
-import { type Failure, failure, type Outcome, success } from '../outcome.ts'
+import { type Failure, failure, type Outcome, success, valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { childrenOf, readAllCandidates, readFamily } from './keepalived-family.ts'
 import { explainUnknown, type KeepalivedRequest, type Relation, relate } from './keepalived-owner.ts'
@@ -64,7 +64,7 @@ async function searchHost(request: KeepalivedRequest, probes: Asking): Promise<O
   if (hiding !== undefined) return named === undefined ? hiding : found(named)
   if (pidFile !== undefined) return success({ running: undefined, leftBehind, elsewhere: [] })
   const all = await searchAll(request, leftBehind, probes)
-  const best = all.ok ? all.value.running : undefined
+  const best = valueIfOk(all)?.running
   if (withOtherFile !== undefined) {
     const isBetter = best !== undefined && (await relate(best, request, probes)) === 'owner'
     return found(isBetter ? best : withOtherFile)
@@ -92,7 +92,7 @@ async function searchContainers(
   const hasOwnFile = config !== undefined && (await probes.describeFile(config)).ok
   const all = await listKeepaliveds(request, probes)
   const fitting: Keepalived[] = []
-  for (const { each, relation } of all.ok ? all.value : []) {
+  for (const { each, relation } of valueIfOk(all) ?? []) {
     if (each.root === undefined || relation === 'apart' || !isExpected(each, request)) continue
     const named = await findNamedProcess(pidFile, each, probes)
     if (named === undefined) continue

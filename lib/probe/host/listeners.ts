@@ -1,12 +1,13 @@
+import { unique } from '../../core/lists.ts'
 import { parseStarter } from '../../parsers/host/cgroup.ts'
 import { formats } from '../../parsers/host/formats.ts'
 import { type Listener, parseListeners } from '../../parsers/host/parse-sockets.ts'
 import { isStopped } from '../../parsers/host/processes.ts'
 import type { Deadline } from '../deadline.ts'
 import type { Probes } from '../probes.ts'
-import { readProcess } from './processes.ts'
+import type { CommandOutcome } from '../programs/command.ts'
+import { readControlGroups, readProcess } from './processes.ts'
 import { understandOutput } from './sources.ts'
-import { readTextFile } from './text-file.ts'
 
 type Asking = Pick<Probes, 'command' | 'readFile'>
 
@@ -28,9 +29,7 @@ export async function listListeners(
   probes: Pick<Probes, 'command' | 'noteGap'>,
   deadline: Deadline,
 ): Promise<Listener[]> {
-  let answer = await probes.command('ss', ['-Hlntp', '--cgroup'], deadline)
-  // Older versions do not know --cgroup.
-  if (answer.ok && answer.value.exitCode !== 0) answer = await probes.command('ss', ['-Hlntp'], deadline)
+  const answer = await askSsWithGroups('-Hlntp', probes, deadline)
   const output = understandOutput(['ss', '-Hlntp'], answer, formats.listeners, probes)
   return output.ok ? parseListeners(output.value).filter(({ port }) => ports.has(port)) : []
 }
@@ -44,7 +43,7 @@ export async function findPrograms(
   const byPort = Map.groupBy(await listListeners(ports, probes, deadline), ({ port }) => port)
   const found = [...byPort].map(async ([port, same]): Promise<ListeningProgram[]> => {
     const processes = same.flatMap(each => each.processes).slice(0, processLimit)
-    const pids = [...new Set(processes.map(({ pid }) => pid))]
+    const pids = unique(processes.map(({ pid }) => pid))
     const [name, ...otherNames] = new Set(processes.map(each => each.name))
     const [shown, ...otherUnits] = new Set(same.map(each => each.unit))
     const unit = shown ?? (await readUnit(pids[0], probes))
@@ -57,7 +56,17 @@ export async function findPrograms(
 }
 
 async function readUnit(pid: number | undefined, probes: Asking): Promise<string | undefined> {
-  const text = pid === undefined ? undefined : await readTextFile(`/proc/${pid}/cgroup`, 65_536, probes)
-  const starter = text?.ok ? parseStarter(text.value) : undefined
+  const starter = pid === undefined ? undefined : parseStarter(await readControlGroups(pid, probes))
   return starter?.endsWith('.service') ? starter : undefined
+}
+
+/** Runs ss, and lets it show the control group of each socket if it can. */
+export async function askSsWithGroups(
+  options: string,
+  probes: Pick<Probes, 'command'>,
+  deadline: Deadline,
+): Promise<CommandOutcome> {
+  const answer = await probes.command('ss', [options, '--cgroup'], deadline)
+  // Older versions do not know --cgroup.
+  return answer.ok && answer.value.exitCode !== 0 ? probes.command('ss', [options], deadline) : answer
 }

@@ -1,6 +1,6 @@
-import { familyOf, parseAddress } from '../../core/address.ts'
+import { addressesOf, familyOf, fullLength, parseAddress } from '../../core/address.ts'
 import { isInSubnet } from '../../core/subnet.ts'
-import { type Format, formats } from '../../parsers/host/formats.ts'
+import { formats } from '../../parsers/host/formats.ts'
 import { type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { readKernelFile, understandFile } from './sources.ts'
@@ -54,29 +54,18 @@ export async function selectLocal(
   addresses: readonly string[],
   probes: Pick<Probes, 'readFile'>,
 ): Promise<string[]> {
-  const [ipv6 = [], ipv4 = []] = [true, false].map(is6 =>
-    addresses.filter(each => familyOf(each) === (is6 ? 6 : 4)),
-  )
-  return [
-    ...selectCovered(
-      ipv4,
-      await readNetworks(ipv4, '/proc/net/fib_trie', formats.addresses4, readLocalRoutes4, probes),
-    ),
-    ...selectCovered(
-      ipv6,
-      await readNetworks(ipv6, '/proc/net/ipv6_route', formats.routes6, readLocalRoutes6, probes),
-    ),
-  ]
+  const select = async (family: 4 | 6): Promise<string[]> => {
+    const own = addresses.filter(each => familyOf(each) === family)
+    return own.length === 0 ? [] : selectCovered(own, await readNetworks(family, probes))
+  }
+  return [...(await select(4)), ...(await select(6))]
 }
 
-async function readNetworks(
-  { length }: readonly string[],
-  path: string,
-  format: Format,
-  parse: (text: string) => Network[],
-  probes: Pick<Probes, 'readFile' | 'noteGap'>,
-): Promise<Network[]> {
-  if (length === 0) return []
+async function readNetworks(family: 4 | 6, probes: Pick<Probes, 'readFile' | 'noteGap'>): Promise<Network[]> {
+  const [path, format, parse] =
+    family === 4
+      ? ['/proc/net/fib_trie', formats.addresses4, readLocalRoutes4]
+      : ['/proc/net/ipv6_route', formats.routes6, readLocalRoutes6]
   const file = await probes.readFile(path, limit)
   const known = file.ok ? parsed.get(file.value) : undefined
   if (known !== undefined) return known
@@ -91,9 +80,8 @@ async function readNetworks(
 const parsed = new WeakMap<Buffer, Network[]>()
 
 function selectCovered(addresses: readonly string[], networks: readonly Network[]): string[] {
-  if (addresses.length === 0) return []
-  const single = new Set(networks.map(({ address }) => address))
-  const wide = networks.filter(({ address, prefix }) => prefix < (familyOf(address) === 6 ? 128 : 32))
+  const single = new Set(addressesOf(networks))
+  const wide = networks.filter(({ address, prefix }) => prefix < fullLength(address))
   return addresses.filter(
     each => single.has(each) || wide.some(({ address, prefix }) => isInSubnet(each, address, prefix)),
   )

@@ -2,6 +2,7 @@ import { basename, dirname, join } from 'node:path'
 import { type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import type { LogFileEnd } from './log-file.ts'
+import { listNames } from './text-file.ts'
 
 const child = /_(vrrp|check|bfd)(?=[_.]|$)/
 const children = { vrrp: 'vrrp', check: 'checkers', bfd: 'bfd' } as const
@@ -14,9 +15,9 @@ export async function addChildren(
   probes: Pick<Probes, 'listFolder'>,
 ): Promise<Outcome<LogFileEnd>> {
   if (parent.lines.some(line => line.pid !== undefined || line.child !== undefined)) return success(parent)
-  const names = await probes.listFolder(dirname(parent.path), nameLimit)
+  const names = await listNames(dirname(parent.path), nameLimit, probes)
   const files = [parent]
-  for (const name of names.ok ? names.value : []) {
+  for (const name of names) {
     const kind = child.exec(name)?.[1] as keyof typeof children | undefined
     if (kind === undefined || name.replace(child, '') !== basename(parent.path)) continue
     const file = await read(join(dirname(parent.path), name))

@@ -4,7 +4,7 @@ import { quoteWord } from '../../core/shell-word.ts'
 import type { LogReading, Silence } from '../../parsers/log/event.ts'
 import type { Space } from '../files/disk-space.ts'
 import type { Probes } from '../probes.ts'
-import { readTextFile } from './text-file.ts'
+import { readTextOrEmpty } from './text-file.ts'
 
 type Asking = Pick<Probes, 'describeFile' | 'describeSpace' | 'readFile'>
 
@@ -44,9 +44,9 @@ function isFullFor({ total, free, available }: Space, isUser: boolean): boolean 
  * mount do not count: systemd often hides from an agent that it could write (ProtectSystem).
  */
 async function isReadOnly(folder: string, probes: Asking): Promise<boolean> {
-  const mounts = await readTextFile('/proc/self/mountinfo', 16 * 1024 * 1024, probes)
-  if (!mounts.ok) return false
-  const found = mounts.value.split('\n').flatMap(line => {
+  const mounts = await readTextOrEmpty('/proc/self/mountinfo', 16 * 1024 * 1024, probes)
+
+  const found = mounts.split('\n').flatMap(line => {
     const [place = '', device = ''] = line.split(' - ')
     const point = place.split(' ')[4] ?? ''
     const isAbove = point === '/' || folder === point || folder.startsWith(`${point}/`)

@@ -1,5 +1,6 @@
 import { fix } from '../../core/action.ts'
 import { limits } from '../../core/limits.ts'
+import { sumOf } from '../../core/lists.ts'
 import { count, quote } from '../../core/text.ts'
 import type { LogClock } from '../../parsers/log/clock.ts'
 import type { Gap, LogLine } from '../../parsers/log/event.ts'
@@ -12,6 +13,7 @@ import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import type { LogPlace } from './log-older.ts'
 import { type LogPiece, readPiece } from './log-piece.ts'
+import { hasKeepalivedLines } from './log-request.ts'
 import { listRotated, mostRotations } from './log-rotation.ts'
 
 /** The end of a log file. If it begins too late, it is continued by the previous files of the rotation. */
@@ -92,7 +94,7 @@ export async function readLogFile(path: string, asking: Asking): Promise<Outcome
     completeSince: Math.max(since, begins, gap?.until ?? 0, findBreak(current.value, parts.at(-2))),
     cutAt: isCut ? begins : undefined,
     gap: gap !== undefined && gap.until > since ? gap : undefined,
-    knowsKeepalived: knows(lines),
+    knowsKeepalived: hasKeepalivedLines(lines),
     place: canContinue
       ? { log, path: parts.length === 1 ? log : oldest.path, offset: oldest.offset, clock: oldest.clock }
       : undefined,
@@ -117,7 +119,7 @@ async function addRotated(log: string, current: Part, asking: Asking): Promise<S
   const rotated = isOpen(parts, since) ? await listRotated(log, asking.probes) : []
   for (const { path, modified } of rotated) {
     if (parts.length > 1 && !isOpen(parts, needed)) break
-    const left = limits.logFiles - parts.reduce((sum, { size }) => sum + size, 0)
+    const left = limits.logFiles - sumOf(parts, ({ size }) => size)
     if (left <= 0) return { parts, isCut: true }
     // Only the lines within --since are worth a long wait.
     const part = await readEnough(path, byteLimit, modified > needed ? left : byteLimit, asking)
@@ -144,7 +146,7 @@ async function readEnough(path: string, least: number, most: number, asking: Ask
   const isShort = (part: Outcome<Part>, bytes: number, lacks: (part: Part) => boolean) =>
     part.ok && part.value.offset > 0 && part.value.limit < Math.min(bytes, most) && lacks(part.value)
   let part = await read(least)
-  if (isShort(part, byteLimit, each => !reaches(each, since) || !knows(each.lines)))
+  if (isShort(part, byteLimit, each => !reaches(each, since) || !hasKeepalivedLines(each.lines)))
     part = await read(byteLimit)
   if (isShort(part, limits.logFiles, each => !reaches(each, needed))) part = await read(limits.logFiles)
   if (!part.ok) return part
@@ -209,10 +211,6 @@ function findBreak({ created, modified, begins = modified }: Part, previous: Par
 
 function reaches({ begins }: Part, since: number): boolean {
   return begins !== undefined && begins <= since
-}
-
-function knows(lines: readonly LogLine[]): boolean {
-  return lines.some(({ source }) => source === 'keepalived')
 }
 
 function explain(reason: Failure): Failure {

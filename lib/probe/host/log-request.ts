@@ -1,4 +1,4 @@
-import type { Silence } from '../../parsers/log/event.ts'
+import type { LogLine, Silence } from '../../parsers/log/event.ts'
 import type { LogFamily } from '../../parsers/log/own-lines.ts'
 
 export interface LogRequest {
@@ -39,4 +39,8 @@ export interface LastRun {
   readonly since: number
   /** If the log is long, searches its older part for the lines that begin or end a state. */
   readonly isSearched: boolean
+}
+
+export function hasKeepalivedLines(lines: readonly LogLine[]): boolean {
+  return lines.some(({ source }) => source === 'keepalived')
 }

@@ -1,6 +1,7 @@
 import { basename, dirname, extname, join, resolve } from 'node:path'
 import { parseOldFolders } from '../../parsers/log/logrotate.ts'
 import type { Probes } from '../probes.ts'
+import { listNames, readTextOrEmpty } from './text-file.ts'
 
 type Asking = Pick<Probes, 'listFolder' | 'describeFile' | 'readFile'>
 
@@ -38,12 +39,10 @@ export async function listRotated(log: string, probes: Asking): Promise<readonly
 
 /** Where logrotate may move the files of this folder. */
 async function listOldFolders(folder: string, probes: Asking): Promise<readonly string[]> {
-  const names = await probes.listFolder(logrotateFolder, mostConfigs)
-  const paths = [logrotateFile, ...(names.ok ? names.value : []).map(name => join(logrotateFolder, name))]
-  const files = await Promise.all(paths.map(path => probes.readFile(path, configBytes)))
-  return files
-    .flatMap(file => (file.ok ? parseOldFolders(file.value.toString()) : []))
-    .map(old => resolve(folder, old))
+  const names = await listNames(logrotateFolder, mostConfigs, probes)
+  const paths = [logrotateFile, ...names.map(name => join(logrotateFolder, name))]
+  const files = await Promise.all(paths.map(path => readTextOrEmpty(path, configBytes, probes)))
+  return files.flatMap(parseOldFolders).map(old => resolve(folder, old))
 }
 
 /** The files beside this path, for each kind of rotation. */

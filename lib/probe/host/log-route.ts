@@ -1,4 +1,5 @@
 /** Where journald puts the messages of keepalived, and whether it drops them. A quiet log looks the same either way. */
+
 import { type Action, daemon, fix, look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import {
@@ -18,7 +19,7 @@ import { readDropIns, readSystemdFile, type SystemdFile } from './drop-ins.ts'
 import type { Keepalived } from './keepalived-process.ts'
 import { isSameFile, readMounts } from './processes.ts'
 import { readUnitProperties } from './systemd.ts'
-import { readTextFile } from './text-file.ts'
+import { listNames, readTextFile } from './text-file.ts'
 
 type Asking = Pick<Probes, 'command' | 'describeFile' | 'listFolder' | 'readFile' | 'noteGap'>
 
@@ -82,8 +83,8 @@ async function readNamespace({ parent }: Keepalived, probes: Asking): Promise<st
 /** journald takes LogLevelMax= from a link that lasts until the unit stops. `systemctl show` forgets it at a daemon-reload. */
 async function findUnitLimit(unit: string, probes: Asking, deadline: Deadline): Promise<Silence | undefined> {
   const [folder, link] = ['/run/systemd/units', `log-level-max:${unit}`]
-  const names = await probes.listFolder(folder, 100_000)
-  if (!names.ok || !names.value.includes(link)) return undefined
+  const names = await listNames(folder, 100_000, probes)
+  if (!names.includes(link)) return undefined
   const target = await probes.command('readlink', [`${folder}/${link}`], deadline)
   if (!target.ok) noteGap('the level of the log', target, probes)
   const level = target.ok ? nameStrictLevel(target.value.stdout.trim()) : undefined

@@ -1,4 +1,5 @@
 import { fix } from '../../core/action.ts'
+import { unique } from '../../core/lists.ts'
 import { listSystems } from '../../core/systems.ts'
 import { quote } from '../../core/text.ts'
 import type { LogClock } from '../../parsers/log/clock.ts'
@@ -8,13 +9,14 @@ import { hasSeveralHosts, selectOwnHost } from '../../parsers/log/own-host.ts'
 import { selectOwnLines } from '../../parsers/log/own-lines.ts'
 import { findLastStart } from '../../parsers/log/reloads.ts'
 import type { Deadline } from '../deadline.ts'
-import { type Failure, failure, type Outcome, success } from '../outcome.ts'
+import { type Failure, failure, type Outcome, success, valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { readDmesg } from './dmesg.ts'
 import { type JournalEnd, readJournal } from './journal.ts'
 import { addChildren } from './log-children.ts'
 import { type LogFileEnd, readLogFile } from './log-file.ts'
-import type { LogRequest } from './log-request.ts'
+import { hasKeepalivedLines, type LogRequest } from './log-request.ts'
+import { readHostName } from './text-file.ts'
 
 export type LogProbes = Pick<
   Probes,
@@ -32,7 +34,7 @@ interface Asking {
 const ownFile = '/var/log/keepalived.log'
 const syslogFiles = listSystems().map(({ syslog }) => syslog)
 const kernelFile = '/var/log/kern.log'
-export const logFiles: readonly string[] = [ownFile, ...syslogFiles, kernelFile]
+
 /** A syslog file without new messages for a day is no longer in use. */
 const staleAfter = 86_400_000
 
@@ -80,15 +82,14 @@ async function keepOwn(file: LogFileEnd, asking: Asking): Promise<Outcome<LogFil
   const ofHost = hasSeveralHosts(file.lines) ? await keepOwnHost(file, asking) : success(file.lines)
   if (!ofHost.ok) return ofHost
   const lines = selectOwnLines(ofHost.value, asking.request)
-  return success({ ...file, lines, knowsKeepalived: lines.some(({ source }) => source === 'keepalived') })
+  return success({ ...file, lines, knowsKeepalived: hasKeepalivedLines(lines) })
 }
 
 async function keepOwnHost(
   file: LogFileEnd,
   { request, probes }: Asking,
 ): Promise<Outcome<readonly LogLine[]>> {
-  const read = await probes.readFile('/proc/sys/kernel/hostname', 1_000)
-  const name = read.ok ? read.value.toString().trim() : ''
+  const name = await readHostName(probes)
   const lines = selectOwnHost(file.lines, { name, pids: request.lastRun?.pids ?? [] })
   if (lines !== undefined) return success(lines)
   const text = `${quote(file.path)} contains lines of several hosts, but none has the name of this host`
@@ -160,7 +161,7 @@ function ofJournal(journal: JournalEnd, request: LogRequest): LogReading {
     from: 'the journal',
     namespace: request.namespace,
     cutAt: journal.cutAt,
-    lines: merge(keepalived, kernel.ok ? kernel.value : [], since),
+    lines: merge(keepalived, valueIfOk(kernel) ?? [], since),
     completeSince,
     gap: findNewestGap(keepalived, undefined, request),
     knowsKeepalived,
@@ -213,7 +214,7 @@ function findRun(
 
 function listPids(lines: readonly LogLine[]): number[] {
   const own = lines.flatMap(({ source, pid }) => (source === 'keepalived' && pid !== undefined ? [pid] : []))
-  return [...new Set(own)]
+  return unique(own)
 }
 
 /** Adds the messages of the kernel if they are in another log. Files of syslog contain them. */
@@ -264,5 +265,5 @@ function merge(lines: readonly LogLine[], others: readonly LogLine[], since: num
 function clockOf({ since }: LogRequest, deadline: Deadline): LogClock {
   const now = deadline.today()
   const offsets = [now, since].map(time => -new Date(time).getTimezoneOffset())
-  return { now, offsets: [...new Set(offsets)] }
+  return { now, offsets: unique(offsets) }
 }

@@ -1,5 +1,5 @@
 import type { Probes } from '../probes.ts'
-import { readTextFile } from './text-file.ts'
+import { readTextOrEmpty } from './text-file.ts'
 
 /**
  * The loaded modules of the kernel, each with the number of its users. A rule of the packet filter is a user of its target.
@@ -8,9 +8,9 @@ import { readTextFile } from './text-file.ts'
 export async function readModules(
   probes: Pick<Probes, 'readFile'>,
 ): Promise<ReadonlyMap<string, number> | undefined> {
-  const modules = await readTextFile('/proc/modules', 4 * 1024 * 1024, probes)
-  if (!modules.ok || !/^\w+ \d+ /.test(modules.value) || !modules.value.endsWith('\n')) return undefined
+  const modules = await readTextOrEmpty('/proc/modules', 4 * 1024 * 1024, probes)
+  if (!/^\w+ \d+ /.test(modules) || !modules.endsWith('\n')) return undefined
   // A kernel that cannot unload modules does not count their users.
-  const lines = modules.value.matchAll(/^(\w+) \d+ (\d+)?/gm)
+  const lines = modules.matchAll(/^(\w+) \d+ (\d+)?/gm)
   return new Map(lines.map(([, name = '', users = '1']) => [name, Number(users)]))
 }

@@ -1,3 +1,4 @@
+import { unique } from '../../core/lists.ts'
 import { type NftReading, parseNftRuleset } from '../../parsers/firewall/parse-nft.ts'
 import type { Deadline } from '../deadline.ts'
 import { type Outcome, success } from '../outcome.ts'
@@ -36,7 +37,7 @@ export async function completeNft(
 ): Promise<Outcome<readonly Listing[]>> {
   if (first.isWhole) return success([first])
   const unread = first.hooked.filter(({ table, name }) => !shown.has(`${table} ${name}`))
-  const tables = [...new Set(unread.map(({ table }) => table))]
+  const tables = unique(unread.map(({ table }) => table))
   if (tables.length === 0) return success([first])
   // nft joins its arguments to a script, so a name with other characters could be a command.
   if (tables.length <= tableLimit && tables.every(table => /^\w+ [a-z][\w-]*$/i.test(table))) {

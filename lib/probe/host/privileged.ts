@@ -62,7 +62,7 @@ export function explainRefusal(program: string, hint: Hint | undefined): Failure
 
 export function sudoersHint(user: string, path: string, argv: readonly string[]): Hint {
   const [program, ...words] = withTimeout(path, argv)
-  return [fix('Add to /etc/sudoers.d/lvs-checks', `${sudoersRule(user, program, words)}`)]
+  return [fix('Add to /etc/sudoers.d/lvs-checks', sudoersRule(user, program, words))]
 }
 
 function isRefused(outcome: Outcome<CommandResult>, isRefusal: (result: CommandResult) => boolean): boolean {

@@ -12,7 +12,7 @@ import { advisePermissions } from '../files/grant-access.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { readShared } from '../share.ts'
-import { parseTextFile, readTextFile } from './text-file.ts'
+import { parseTextFile, readTextOrEmpty } from './text-file.ts'
 
 type Asking = Pick<Probes, 'readFile'>
 
@@ -52,19 +52,21 @@ async function readProcesses(
 
 /** The command line of a process; empty if it cannot be read. */
 export async function readCommandLine(pid: number, probes: Asking): Promise<readonly string[]> {
-  const text = await readTextFile(`/proc/${pid}/cmdline`, 1_000_000, probes)
-  return text.ok ? parseCommandLine(text.value) : []
+  return parseCommandLine(await readTextOrEmpty(`/proc/${pid}/cmdline`, 1_000_000, probes))
 }
 
 export async function readProcessStatus(pid: number, probes: Asking): Promise<ProcessStatus> {
-  const text = await readTextFile(`/proc/${pid}/status`, 1_000_000, probes)
-  return parseProcessStatus(text.ok ? text.value : '')
+  return parseProcessStatus(await readTextOrEmpty(`/proc/${pid}/status`, 1_000_000, probes))
 }
 
 /** Empty if they cannot be read. */
 export async function readMounts(pid: number | 'self', probes: Asking): Promise<readonly Mount[]> {
-  const text = await readTextFile(`/proc/${pid}/mountinfo`, 16 * 1024 * 1024, probes)
-  return text.ok ? parseMounts(text.value) : []
+  return parseMounts(await readTextOrEmpty(`/proc/${pid}/mountinfo`, 16 * 1024 * 1024, probes))
+}
+
+/** The text of /proc/PID/cgroup. Empty if it is unreadable. */
+export function readControlGroups(pid: number, probes: Asking): Promise<string> {
+  return readTextOrEmpty(`/proc/${pid}/cgroup`, fileLimit, probes)
 }
 
 /**
@@ -85,8 +87,12 @@ export async function isStartedByRoot(
 
 /** The folder in which a shell has started a process. Only root can read it. */
 export async function readStartFolder(pid: number, probes: Asking): Promise<string | undefined> {
-  const environment = await readTextFile(`/proc/${pid}/environ`, 1_000_000, probes)
-  const variables = environment.ok ? environment.value.split('\0') : []
+  return parseStartFolder(await readTextOrEmpty(`/proc/${pid}/environ`, 1_000_000, probes))
+}
+
+/** The variable PWD in the text of /proc/PID/environ. */
+export function parseStartFolder(environment: string): string | undefined {
+  const variables = environment.split('\0')
   return variables.find(each => each.startsWith('PWD=/'))?.slice('PWD='.length)
 }
 

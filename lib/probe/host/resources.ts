@@ -1,4 +1,5 @@
 /** How much is left of the disks, the ports and the tasks that a program may use. */
+
 import { formats } from '../../parsers/host/formats.ts'
 import { findMount, type Mount, parseMounts, translatePath } from '../../parsers/host/mounts.ts'
 import {
@@ -9,6 +10,7 @@ import {
 } from '../../parsers/host/resources.ts'
 import type { Deadline } from '../deadline.ts'
 import type { Space } from '../files/disk-space.ts'
+import { valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { readMounts } from './processes.ts'
 import { askProgram, readKernelFile } from './sources.ts'
@@ -82,7 +84,7 @@ export async function findTightDisks(
 export async function countSockets(probes: Probes): Promise<{ open: number; closed: number }> {
   const read = (name: string) => readKernelFile(`/proc/net/${name}`, 65_536, formats.socketCounts, probes)
   const text: string = (await Promise.all([read('sockstat'), read('sockstat6')]))
-    .map(each => (each.ok ? each.value : ''))
+    .map(each => valueIfOk(each) ?? '')
     .join('')
   const sum = (pattern: RegExp): number => text.matchAll(pattern).reduce((all, [, n]) => all + Number(n), 0)
   return { open: sum(/^TCP6?: inuse (\d+)/gm), closed: sum(/ tw (\d+)/g) }
@@ -124,7 +126,7 @@ export async function findCrowdedPorts(
     askProgram(['ss', '-Htan', filter], formats.connectionSample, probes, deadline),
     readSysctl(['net', 'ipv4', 'tcp_tw_reuse'], probes),
   ])
-  const uses = parseDestinations(output.ok ? output.value : '').map(({ peer, open, closed }): PortUse => {
+  const uses = parseDestinations(valueIfOk(output) ?? '').map(({ peer, open, closed }): PortUse => {
     const isLocal: boolean = /^(?:127\.|\[::1\]|\[::ffff:127\.)/.test(peer)
     const waiting: number = !reuse.ok || reuse.value === 1 || (reuse.value === 2 && isLocal) ? 0 : closed
     const used: number = Math.min(limit, Math.round(((open + waiting) * limit) / length))
@@ -147,7 +149,7 @@ export async function readGroupUse(pid: number, probes: Probes): Promise<GroupUs
   const read = async (folder: string | undefined, name: string): Promise<string | undefined> => {
     if (folder === undefined) return undefined
     const text = await readKernelFile(`${folder}/${name}`, 65_536, formats.controlGroup, probes)
-    return text.ok ? text.value : undefined
+    return valueIfOk(text)
   }
   const { pids, memory }: ControlGroups = parseControlGroups((await read(`/proc/${pid}`, 'cgroup')) ?? '')
   const isOld: boolean = memory?.startsWith('/sys/fs/cgroup/memory/') === true

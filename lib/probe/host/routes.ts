@@ -1,7 +1,7 @@
 import { limits } from '../../core/limits.ts'
 import { formats } from '../../parsers/host/formats.ts'
 import { parseRoutes4, parseRoutes6, type RouteEntry } from '../../parsers/host/route-table.ts'
-import { type Outcome, success } from '../outcome.ts'
+import { type Outcome, success, valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { readKernelFileStart } from './sources.ts'
 
@@ -26,5 +26,5 @@ export async function readRoutesFor(
 ): Promise<RouteEntry[]> {
   const families = addresses.some(each => each.includes(':')) ? ([4, 6] as const) : ([4] as const)
   const read = await Promise.all(families.map(family => readRoutes(family, probes)))
-  return read.flatMap(each => (each.ok ? each.value : []))
+  return read.flatMap(each => valueIfOk(each) ?? [])
 }

@@ -10,8 +10,7 @@ import { readModel } from './config-model.ts'
 import { readAllCandidates, readFamily } from './keepalived-family.ts'
 import { findDefaultConfig, findFileOf } from './keepalived-file.ts'
 import { describeKeepalived, type Keepalived } from './keepalived-process.ts'
-import { isStartedByRoot, readCommandLine, readNetwork } from './processes.ts'
-import { readTextFile } from './text-file.ts'
+import { isStartedByRoot, readCommandLine, readControlGroups, readNetwork } from './processes.ts'
 
 type Asking = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
 
@@ -72,10 +71,7 @@ export async function readOtherModel(
 }
 
 export async function readLaunch({ pid, started }: Process, probes: Asking): Promise<Launch> {
-  const [words, groups] = await Promise.all([
-    readCommandLine(pid, probes),
-    readTextFile(`/proc/${pid}/cgroup`, 65_536, probes),
-  ])
-  const startedBy = groups.ok ? parseStarter(groups.value) : undefined
+  const [words, groups] = await Promise.all([readCommandLine(pid, probes), readControlGroups(pid, probes)])
+  const startedBy = parseStarter(groups)
   return { pid, started, command: shorten(words.join(' '), 100), ...(startedBy && { startedBy }) }
 }

@@ -1,4 +1,5 @@
 import { look } from '../../core/action.ts'
+import { unique } from '../../core/lists.ts'
 import { formats } from '../../parsers/host/formats.ts'
 import {
   type AnsweredConnection,
@@ -10,7 +11,7 @@ import {
 } from '../../parsers/host/parse-sockets.ts'
 import type { Socket } from '../../parsers/host/socket.ts'
 import type { Deadline } from '../deadline.ts'
-import { type Failure, failure, type Outcome, success } from '../outcome.ts'
+import { type Failure, failure, type Outcome, success, valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { readKernelCounters } from './kernel-counters.ts'
 import { readOutput } from './program-output.ts'
@@ -89,7 +90,7 @@ export async function readProcNet(probes: Asking): Promise<Outcome<readonly Sock
 /** A kernel without SCTP does not have this file. */
 async function readSctp(probes: Asking): Promise<readonly Socket[]> {
   const read = await parseTextFile('/proc/net/sctp/eps', procLimit, parseSctpEndpoints, probes)
-  return read.ok ? read.value : []
+  return valueIfOk(read) ?? []
 }
 
 /** About 25,000 connections. With more, reading them twice takes too long. */
@@ -119,7 +120,9 @@ export async function countConnections(
 ): Promise<ReadonlyMap<string, number> | undefined> {
   const all = (await readKernelCounters(['snmp'], probes)).get('CurrEstab')
   if (all === undefined || all > mostConnections) return undefined
-  const filter: string = [...new Set(ports)].map(port => `sport = :${port}`).join(' or ')
+  const filter: string = unique(ports)
+    .map(port => `sport = :${port}`)
+    .join(' or ')
   const words: string[] = ['ss', '-Htn', 'state', 'established', filter]
   const output = await askProgram(words, formats.established, { command: probes.command }, deadline)
   return output.ok ? parseEstablished(output.value) : undefined

@@ -2,6 +2,7 @@ import { listAssignments } from '../../parsers/host/service-unit.ts'
 import type { Deadline } from '../deadline.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
+import { listNames } from './text-file.ts'
 
 /**
  * The time of the last reload of a unit, in milliseconds since the epoch; null if it was not reloaded since its start. Every
@@ -68,9 +69,9 @@ export async function findUnstarted(
   deadline: Deadline,
 ): Promise<Unstarted | undefined> {
   if (!(await probes.describeFile('/run/systemd/system')).ok) return undefined
-  const links = await probes.listFolder('/etc/systemd/system/multi-user.target.wants', 10_000)
+  const links = await listNames('/etc/systemd/system/multi-user.target.wants', 10_000, probes)
   // A masked unit keeps its link.
-  if (isRunning && links.ok && links.value.includes(unit)) return undefined
+  if (isRunning && links.includes(unit)) return undefined
   const shown = await readUnitProperties(
     unit,
     ['UnitFileState', 'ActiveState', ...starters],

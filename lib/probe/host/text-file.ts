@@ -1,5 +1,5 @@
 import { noteGap } from '../gaps.ts'
-import { failure, type Outcome, success } from '../outcome.ts'
+import { failure, type Outcome, success, valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 
 type Asking = Pick<Probes, 'readFile' | 'noteGap'>
@@ -21,4 +21,23 @@ export async function parseTextFile<T>(
   const value = parse(text.value)
   if (value !== undefined) return success(value)
   return noteGap(path, failure('malformed', `${path} has an unknown format`), probes)
+}
+
+/** The text of a file, for callers that treat an unreadable file like an empty one. */
+export async function readTextOrEmpty(path: string, limit: number, probes: Asking): Promise<string> {
+  return valueIfOk(await readTextFile(path, limit, probes)) ?? ''
+}
+
+/** The names in a folder, for callers that treat an unreadable folder like an empty one. */
+export async function listNames(
+  folder: string,
+  limit: number,
+  probes: Pick<Probes, 'listFolder'>,
+): Promise<readonly string[]> {
+  return valueIfOk(await probes.listFolder(folder, limit)) ?? []
+}
+
+/** The name of this host. Empty if it is unreadable. */
+export async function readHostName(probes: Asking): Promise<string> {
+  return (await readTextOrEmpty('/proc/sys/kernel/hostname', 1_000, probes)).trim()
 }

@@ -5,7 +5,7 @@ import { type Format, formats } from '../../parsers/host/formats.ts'
 import { parseQueues, parseShaping, type Queue, type Shaping } from '../../parsers/host/traffic-control.ts'
 import type { Deadline } from '../deadline.ts'
 import { noteGap } from '../gaps.ts'
-import { failure } from '../outcome.ts'
+import { failure, valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { understandOutput } from './sources.ts'
 
@@ -90,5 +90,5 @@ async function askTc(
   const answer = await probes.command('tc', argv, deadline)
   if (!answer.ok && answer.kind === 'missing') return ''
   const output = understandOutput(['tc', ...argv], answer, format, probes)
-  return output.ok ? output.value : ''
+  return valueIfOk(output) ?? ''
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { connect as connectSocket, type Socket } from 'node:net'
-import { elsewhere, look } from '../../core/action.ts'
 import { parseCounters } from '../../parsers/host/counters.ts'
+import { attempt } from '../attempt.ts'
 import { type Deadline, raceDeadline } from '../deadline.ts'
 import { countGarbage } from '../force-gc.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
@@ -10,7 +10,7 @@ import type { Connection, ConnectionFacts } from './connection-facts.ts'
 import { disconnect, hangUp } from './hang-up.ts'
 import { tryEachAddress } from './resolve.ts'
 import { type SilenceWatch, silentSeconds, watchSilence } from './silence.ts'
-import { explainSocketError, noAnswer, noAnswerWithin } from './socket-error.ts'
+import { explainSocketError, lookOnThisHost, noAnswer, noAnswerWithin } from './socket-error.ts'
 import type { Target } from './target.ts'
 
 /**
@@ -88,7 +88,7 @@ function explainOwnDrops(seconds: number): Failure {
   return failure(
     'denied',
     `no answer within ${seconds} s, but this host dropped its own packets (packet filter, or full connection table)`,
-    [elsewhere(look('Run on this host', 'nft list ruleset; iptables -S OUTPUT; dmesg'))],
+    lookOnThisHost('nft list ruleset; iptables -S OUTPUT; dmesg'),
   )
 }
 
@@ -105,11 +105,10 @@ function explainConnectError(error: Error, reached: ConnectionFacts, deadline: D
     return { ...failure('unreachable', 'a router has no route to the server'), cause: 'no-route-at-router' }
   if (failed.kind !== 'unreachable') return failed
   const { address } = reached
-  if (isLocal)
-    return { ...failed, code, hint: [elsewhere(look('Run on this host', `ip route get ${address}`))] }
+  if (isLocal) return { ...failed, code, hint: lookOnThisHost(`ip route get ${address}`) }
   return {
     ...failed,
-    hint: [elsewhere(look('Run on this host', `ip route get ${address}; ip neigh show to ${address}`))],
+    hint: lookOnThisHost(`ip route get ${address}; ip neigh show to ${address}`),
   }
 }
 
@@ -145,9 +144,5 @@ function countRecently(): number | undefined {
 
 /** TCPRetransFail of this network namespace; undefined if /proc does not contain it. */
 function countDrops(): number | undefined {
-  try {
-    return parseCounters(readFileSync('/proc/net/netstat', 'latin1')).get('TCPRetransFail')
-  } catch {
-    return undefined
-  }
+  return attempt(() => parseCounters(readFileSync('/proc/net/netstat', 'latin1')).get('TCPRetransFail'))
 }

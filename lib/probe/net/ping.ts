@@ -96,7 +96,7 @@ function explainSilence(outcome: CommandOutcome): Outcome<never> {
     return failure(
       kind,
       text,
-      kind === 'missing' ? [fix('Install it', `${writeFor(findFamily(), install('ping'))}`)] : hint,
+      kind === 'missing' ? [fix('Install it', writeFor(findFamily(), install('ping')))] : hint,
     )
   }
   const { stdout, stderr, signal, exitCode } = outcome.value

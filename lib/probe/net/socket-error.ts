@@ -1,3 +1,4 @@
+import { elsewhere, type Hint, look } from '../../core/action.ts'
 import { type Deadline, remaining } from '../deadline.ts'
 import { type Failure, failure } from '../outcome.ts'
 import { codeOf } from '../system-error.ts'
@@ -45,4 +46,13 @@ export function explainSocketError(error: Error, deadline: Deadline, connection?
   const failed = failure(kind, text, undefined, connection)
   if (code === 'ENETUNREACH') return { ...failed, cause: 'no-own-route' }
   return kind === 'denied' ? { ...failed, code } : failed
+}
+
+/** The hint to run a command on the host of the check. */
+export function lookOnThisHost(command: string): Hint {
+  return [elsewhere(look('Run on this host', command))]
+}
+
+export function closedSilently(connection: ConnectionFacts): Failure {
+  return failure('closed', 'the server closed the connection without sending anything', undefined, connection)
 }

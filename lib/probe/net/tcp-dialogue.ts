@@ -1,7 +1,7 @@
 import { type Deadline, raceDeadline } from '../deadline.ts'
-import { type Failure, failure, type Outcome, success } from '../outcome.ts'
+import { type Failure, type Outcome, success } from '../outcome.ts'
 import type { Connection } from './connection-facts.ts'
-import { explainSocketError, noAnswer } from './socket-error.ts'
+import { closedSilently, explainSocketError, noAnswer } from './socket-error.ts'
 
 /** The longest answer that is read before the next line is sent. */
 const maxAnswer = 4_000
@@ -23,7 +23,7 @@ export async function takeTurns(
     () => finish(noAnswer(deadline, facts)),
     settle => {
       const end = (problem: Failure) => settle(finish(problem))
-      const closed = 'the server closed the connection without sending anything'
+
       socket.on('data', (part: Buffer) => {
         answer = (answer + part.toString('latin1')).slice(0, maxAnswer)
         if (!answer.includes('\n')) return
@@ -34,7 +34,7 @@ export async function takeTurns(
         else socket.write(line)
       })
       socket.once('error', error => end(explainSocketError(error, deadline, facts)))
-      socket.once('close', () => end(failure('closed', closed, undefined, facts)))
+      socket.once('close', () => end(closedSilently(facts)))
     },
   )
 }

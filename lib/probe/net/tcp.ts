@@ -3,14 +3,14 @@ import { type Deadline, raceDeadline } from '../deadline.ts'
 import { countGarbage, release } from '../force-gc.ts'
 import { BoundedBytes } from '../http/bounded-bytes.ts'
 import { Finder } from '../http/stream-search.ts'
-import { type Failure, failure, type Outcome, success } from '../outcome.ts'
+import { type Failure, type Outcome, success } from '../outcome.ts'
 import { pause } from '../pause.ts'
 import { codeOf } from '../system-error.ts'
 import { limitWaiting, type Timer } from '../timer.ts'
 import { connect } from './connection.ts'
 import type { Connection, ConnectionFacts, Timed } from './connection-facts.ts'
 import { closeCleanly, hangUp, limits } from './hang-up.ts'
-import { explainSocketError, noAnswer } from './socket-error.ts'
+import { closedSilently, explainSocketError, noAnswer } from './socket-error.ts'
 import type { Exchange, Target } from './target.ts'
 
 /** One TCP conversation. */
@@ -154,11 +154,7 @@ async function listen(
   const outcome = await raceDeadline<Outcome<Heard>>(deadline, expire, settle => {
     const fail = (problem: Failure, error?: Error | null) =>
       settle(kept.total > 0 ? heard('closed', error) : problem)
-    const close = (error?: Error | null) =>
-      fail(
-        failure('closed', 'the server closed the connection without sending anything', undefined, facts),
-        error,
-      )
+    const close = (error?: Error | null) => fail(closedSilently(facts), error)
     socket.on('data', (read: Buffer) => {
       greeting.add(read)
       const part = read.subarray(0, maxBytes - kept.total)

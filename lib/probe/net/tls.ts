@@ -251,6 +251,7 @@ function explainProblem(
       fix('If clients trust this issuer, use --ca-cert FILE. If no client verifies it, use --no-verify'),
     ),
   ]
+  const own = `certificate ${quote(about.subject)}`
   switch (code) {
     case 'CERT_HAS_EXPIRED': {
       const { subject, daysLeft, validTo } = about.daysLeft < 0 ? about : (about.expiringIssuer ?? about)
@@ -261,9 +262,9 @@ function explainProblem(
       }
     }
     case 'CERT_NOT_YET_VALID':
-      return { problem: `certificate ${quote(about.subject)} is not valid before ${about.validFrom}` }
+      return { problem: `${own} is not valid before ${about.validFrom}` }
     case 'DEPTH_ZERO_SELF_SIGNED_CERT':
-      return { problem: `certificate ${quote(about.subject)} is self-signed`, hint: ca }
+      return { problem: `${own} is self-signed`, hint: ca }
     case 'ERR_TLS_CERT_ALTNAME_INVALID': {
       const shown = about.names.length === 0 ? about.subject : about.names.slice(0, 3).join(', ')
       return {
@@ -279,7 +280,7 @@ function explainProblem(
     default:
       if (certificate.issuer === undefined) return { problem: 'the server has no certificate', hint: ca }
       return {
-        problem: `certificate ${quote(about.subject)} is signed by ${quote(about.issuer)}, which this host does not trust`,
+        problem: `${own} is signed by ${quote(about.issuer)}, which this host does not trust`,
         hint: ca,
       }
   }

@@ -1,5 +1,4 @@
 import type { RemoteInfo } from 'node:dgram'
-import { elsewhere, look } from '../../core/action.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import { formatCount } from '../../core/limits.ts'
 import { type Deadline, raceDeadline, remaining } from '../deadline.ts'
@@ -10,7 +9,7 @@ import { limitWaiting, type Timer } from '../timer.ts'
 import type { ConnectionFacts, Timed } from './connection-facts.ts'
 import { tryEachAddress } from './resolve.ts'
 import { lastTryMs, silentSeconds } from './silence.ts'
-import { explainSocketError, noAnswer, noAnswerWithin } from './socket-error.ts'
+import { explainSocketError, lookOnThisHost, noAnswer, noAnswerWithin } from './socket-error.ts'
 import type { Target } from './target.ts'
 import { openSocketPair, type SocketPair } from './udp-sockets.ts'
 
@@ -230,5 +229,5 @@ function explainOwnError(error: Error, address: string, deadline: Deadline): Fai
   if (failed.kind === 'malformed')
     return { ...failure('denied', `this host cannot send the datagram (${code})`), code }
   if (failed.kind !== 'unreachable') return failed
-  return { ...failed, code, hint: [elsewhere(look('Run on this host', `ip route get ${address}`))] }
+  return { ...failed, code, hint: lookOnThisHost(`ip route get ${address}`) }
 }

@@ -106,7 +106,7 @@ async function waitForExit(child: ChildProcess, deadline: Deadline): Promise<voi
   )
 }
 
-function hasEnded({ exitCode, signalCode }: ChildProcess): boolean {
+export function hasEnded({ exitCode, signalCode }: ChildProcess): boolean {
   return exitCode !== null || signalCode !== null
 }
 
@@ -163,8 +163,7 @@ function collect(
     // A grandchild in its own session survives, and keeps the other ends open.
     child.stdout?.destroy()
     child.stderr?.destroy()
-    const said = { stdout: stdout.bytes.toString(), stderr: stderr.bytes.toString() }
-    return { ...explainTimeout(program, deadline), said, seconds: deadline.seconds }
+    return explainKill(program, deadline, stdout, stderr)
   }
   return raceDeadline<CommandOutcome>(deadline, expire, settle => {
     child.once('error', error => settle(explainSystemError(`cannot run ${program}`, error)))
@@ -197,4 +196,15 @@ export function killGroup(child: ChildProcess, program: string): void {
 export function explainTimeout(program: string, { seconds }: Pick<Deadline, 'seconds'>): Failure {
   if (seconds === 0) return failure('timeout', `no time was left for ${program}`)
   return failure('timeout', `${program} did not finish within ${seconds} s and was killed`)
+}
+
+/** The failure of a program that was killed at its deadline, with its output until then. */
+export function explainKill(
+  program: string,
+  deadline: Deadline,
+  stdout: BoundedBytes,
+  stderr: BoundedBytes,
+): CommandOutcome {
+  const said = { stdout: stdout.bytes.toString(), stderr: stderr.bytes.toString() }
+  return { ...explainTimeout(program, deadline), said, seconds: deadline.seconds }
 }

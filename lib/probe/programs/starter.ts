@@ -2,6 +2,7 @@
  * A start of ip costs Node.js more than ip itself, and an agent runs a dozen such programs. A shell needs a tenth of that.
  * So one shell starts them, one after the other. In each unusual case, the program runs as a child of this process instead.
  */
+
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process'
 import type { Readable } from 'node:stream'
 import { findOutputLimit, outputLimits } from '../../core/limits.ts'
@@ -12,7 +13,7 @@ import { Turns } from '../turns.ts'
 import {
   type CommandOutcome,
   environment,
-  explainTimeout,
+  explainKill,
   findProgram,
   killGroup,
   limitTime,
@@ -77,8 +78,7 @@ export class Starter {
     const [stdout, stderr] = [new BoundedBytes(limit), new BoundedBytes(outputLimits.other)]
     const expire = (): CommandOutcome => {
       killGroup(shell, program)
-      const said = { stdout: stdout.bytes.toString(), stderr: stderr.bytes.toString() }
-      return { ...explainTimeout(program, deadline), said, seconds: deadline.seconds }
+      return explainKill(program, deadline, stdout, stderr)
     }
     return raceDeadline<CommandOutcome | undefined>(deadline, expire, async settle => {
       shell.stdin.write(`${words.join('\n')}\n\n`)

@@ -1,7 +1,7 @@
 import { quoteWord } from '../../core/shell-word.ts'
 import type { AnyMode, Check } from '../check.ts'
 import { commonOptionsBeside } from './common.ts'
-import type { Option, Table } from './option.ts'
+import { type Option, type Table, takesValue } from './option.ts'
 
 const width = 79
 
@@ -113,7 +113,7 @@ export function renderSections(table: Table, suffix: string): string[] {
 /** `-w, --warning=RTA,PL%` */
 export function usageOf(name: string, option: Option): string {
   const short = option.short === undefined ? '    ' : `-${option.short}, `
-  if (option.type === 'flag' || option.type === 'count') return `${short}--${name}`
+  if (!takesValue(option)) return `${short}--${name}`
   const value = option.kind.placeholder
   const isOptional = option.type === 'maybe' || (option.type === 'many' && option.valueIsOptional)
   return isOptional ? `${short}--${name}[=${value}]` : `${short}--${name}=${value}`

@@ -1,5 +1,5 @@
 import { quote, withVerb } from '../../core/text.ts'
-import type { AnyValues, Option, Table } from './option.ts'
+import { type AnyValues, type Option, type Table, takesValue } from './option.ts'
 import type { GivenOption } from './parse.ts'
 
 /**
@@ -63,7 +63,7 @@ export function describeNeverTriggering(
 ): string[] {
   const notes = given.flatMap(({ name, value }) => {
     const option = table[name]
-    if (option === undefined || !('kind' in option) || !option.kind.whyNeverTriggers) return []
+    if (!takesValue(option) || !option.kind.whyNeverTriggers) return []
     const { kind, type } = option
     const all: unknown[] = type === 'many' ? [values[name]].flat() : [values[name]]
     const reason: string | undefined = isGiven(option, values[name])

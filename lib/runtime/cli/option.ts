@@ -125,3 +125,9 @@ export function many<T>(kind: Kind<T>, about: Omit<Many<T>, 'type' | 'kind'>): M
 export function maybe<T>(kind: Kind<T>, about: Described): Maybe<T> {
   return { type: 'maybe', kind, ...about }
 }
+
+export type WithValue = Exclude<Option, Flag | Count>
+
+export function takesValue(option: Option | undefined): option is WithValue {
+  return option !== undefined && 'kind' in option
+}

@@ -2,7 +2,7 @@ import minimist from 'minimist'
 import { blameLookalike, explainLookalike, hasTypographicQuotes, toAscii } from '../../core/lookalike.ts'
 import { listSome, quote } from '../../core/text.ts'
 import { hidePassword } from '../../core/typed-host.ts'
-import type { Many, Option, Table, Values } from './option.ts'
+import { type Many, type Option, type Table, takesValue, type Values, type WithValue } from './option.ts'
 import { findSynonym } from './synonyms.ts'
 
 /** The first mistake of a command line, as a sentence. */
@@ -19,8 +19,6 @@ export interface GivenOption {
   /** A plain word after a secret. If the quotes are missing, it is a part of this secret. */
   readonly followsSecret?: true
 }
-
-type WithValue = Exclude<Option, { type: 'flag' | 'count' }>
 
 /** Ends the scan at the first mistake. Does not leave this file. */
 class Mistake extends Error {}
@@ -151,7 +149,7 @@ function refuseSplitText({ typed, value = '' }: GivenOption, word: string, words
 
 /** True if no message may repeat the value of an option. */
 function isSecret(option: Option | undefined): boolean {
-  return option?.secret ?? (option !== undefined && 'kind' in option && option.kind.mayBeSecret === true)
+  return option?.secret ?? (takesValue(option) && option.kind.mayBeSecret === true)
 }
 
 function asPositional(table: Table, word: string, positional: string | undefined): GivenOption {
@@ -252,8 +250,7 @@ function scanShort(table: Table, word: string, words: string[]): GivenOption[] {
     const name = indexTable(table).byLetter.get(letter)
     if (name === undefined) refusePasted(table, word.slice(0, at + 1))
     if (name === undefined) throw new Mistake(unknownLetter(table, word, letter))
-    const type = table[name]?.type
-    if (type === 'flag' || type === 'count') {
+    if (!takesValue(table[name])) {
       given.push({ name, typed: `-${letter}`, value: undefined })
       continue
     }
@@ -269,7 +266,7 @@ function scanShort(table: Table, word: string, words: string[]): GivenOption[] {
  * They do not read further options in this word either.
  */
 function readAttached(option: Option | undefined, attached: string): string | undefined {
-  if (!attached.startsWith(' ') || option === undefined || !('kind' in option)) return attached || undefined
+  if (!attached.startsWith(' ') || !takesValue(option)) return attached || undefined
   const valid: string | undefined = [attached, attached.trim()].find(each => isValid(option, each))
   if (valid === undefined && / -\S/.test(attached))
     throw new Mistake(`-${option.short} and other options are in one word: remove the quotes around them`)
@@ -299,7 +296,7 @@ function take(
   words: string[],
 ): GivenOption {
   const option = table[name]
-  if (option === undefined || option.type === 'flag' || option.type === 'count') {
+  if (!takesValue(option)) {
     if (inline !== undefined) throw new Mistake(`${typed} does not take a value (${quote(inline)})`)
     return { name, typed, value: undefined }
   }

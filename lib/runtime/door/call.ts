@@ -1,4 +1,5 @@
 /** The caller's side of the door (ADR 0008). */
+
 import { doorService } from '../../core/door.ts'
 import { renderLine } from '../../core/render.ts'
 import { exitCodes } from '../../core/state.ts'
@@ -18,6 +19,7 @@ import {
   run,
   runCall,
   type Surroundings,
+  withoutReason,
 } from '../run.ts'
 import { askDoor, type DoorRequest, identifyNetwork, spareSeconds } from './ask.ts'
 import { listUnallowed } from './options.ts'
@@ -84,7 +86,7 @@ export async function runWithoutDoor(
   { problem, seconds, hasStayed }: Unanswered,
 ): Promise<Result> {
   const call = await loadCall(check, argv, surroundings.probes, surroundings.isTerminal)
-  if ('exitCode' in call) return { exitCode: call.exitCode, stdout: call.stdout }
+  if ('exitCode' in call) return withoutReason(call)
   const whyNoDoor: Failure =
     (problem.kind === 'closed' && (await findDistrustedProgram(surroundings.probes, problem))) || problem
   const probes: Probes = { ...surroundings.probes, whyNoDoor }

@@ -4,7 +4,7 @@ import { decodeSavedText } from '../../core/saved-text.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { quote } from '../../core/text.ts'
 import { explainPastedSyntax, type IniEntry, parseIni } from '../../parsers/monitoring/ini.ts'
-import { type Failure, failure, type Outcome, success } from '../../probe/outcome.ts'
+import { type Failure, failure, type Outcome, success, valueIfOk } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { Locator } from '../cli/option-types.ts'
 
@@ -87,7 +87,7 @@ async function findFile(probes: Probes): Promise<Outcome<string>> {
 
 function readVariable(name: string, probes: Probes): string {
   const variable = probes.environment(name)
-  return variable.ok ? variable.value : ''
+  return valueIfOk(variable) ?? ''
 }
 
 /** A rule of sudo may allow one fixed command line. Its user must not be able to add options through the file. */

@@ -8,7 +8,7 @@ import { noteGap } from '../../../probe/gaps.ts'
 import { readWhole } from '../../../probe/host/config-model.ts'
 import { readInterfaces } from '../../../probe/host/iproute.ts'
 import { askCounters, readStatistics } from '../../../probe/host/ipvs.ts'
-import { locateConfig, readLocated } from '../../../probe/host/keepalived-config.ts'
+import { locateByOptions, readLocated } from '../../../probe/host/keepalived-config.ts'
 import { readLocalAddresses, selectLocal } from '../../../probe/host/local-addresses.ts'
 import { netFolder } from '../../../probe/host/sources.ts'
 import { failure, type Outcome, success, valueIfOk } from '../../../probe/outcome.ts'
@@ -111,11 +111,11 @@ function isMisplaced(
 
 /** None on a director without keepalived. */
 async function readInstances(
-  { config, 'config-id': configId, 'pid-file': pidFile }: DriftOptions,
+  options: DriftOptions,
   probes: Probes,
   deadline: Deadline,
 ): Promise<readonly VrrpInstance[]> {
-  const located = await locateConfig({ config, configId, pidFile }, probes)
+  const located = await locateByOptions(options, probes)
   const files = located.ok ? await readLocated(located.value, probes, deadline) : located
   const read = files.ok ? await readWhole(files.value) : files
   return read.ok ? read.value.model.instances : []

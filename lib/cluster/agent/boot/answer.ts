@@ -1,5 +1,6 @@
 import { deflateSync } from 'node:zlib'
 import { type Gap, gapLimit } from '../../../core/gap.ts'
+import { orderBy } from '../../../core/lists.ts'
 import { addAddress, listWords } from '../../../parsers/host/boot/commands.ts'
 import { unknown } from '../../../parsers/host/boot/shell.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
@@ -77,7 +78,7 @@ async function compareWithBoot(roles: Roles, probes: Probes, deadline: Deadline)
   const unread: Unread[] = selectUnread(found, boot)
   const facts: BootFact[] = found
     .map(each => weigh(blamePasted(each, boot), unread))
-    .toSorted((one, other) => Number(one.effect === 'restored') - Number(other.effect === 'restored'))
+    .toSorted(orderBy(({ effect }) => effect === 'restored'))
     .slice(0, mostFacts)
   return {
     facts: facts.filter(({ kind }) => kind !== 'filter'),

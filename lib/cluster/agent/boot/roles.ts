@@ -13,7 +13,7 @@ import { filesOf } from '../../../parsers/keepalived/read-config.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { readWhole } from '../../../probe/host/config-model.ts'
 import { readInterfaces } from '../../../probe/host/iproute.ts'
-import { type ConfigLocation, locateConfig, readLocated } from '../../../probe/host/keepalived-config.ts'
+import { type ConfigLocation, locateByOptions, readLocated } from '../../../probe/host/keepalived-config.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { parseCall } from '../../../runtime/extra-opts/expand.ts'
@@ -96,8 +96,8 @@ async function readKeepalived(
       'it has no keepalived, and its agent does not know which programs restore the VIPs',
       [fix('Reboot it once at a quiet time, and then run lvs-checks status')],
     )
-  const { config, 'config-id': configId, 'pid-file': pidFile } = parsed.value
-  const location = await locateConfig({ config, configId, pidFile }, probes)
+
+  const location = await locateByOptions(parsed.value, probes)
   if (!location.ok) return location
   const files = await readLocated(location.value, probes, deadline)
   if (!files.ok) return files

@@ -45,7 +45,7 @@ export function weighEffects(effects: readonly Effect[], topics: readonly Topic[
     prevented.find(each => each.isSure && isCertain(each.obstacle)) ?? prevented.find(each => each.isSure)
   if (best !== undefined && doubt === undefined) return conclude(best.place, best.obstacle, topics)
   const { place, obstacle } = best ?? doubt ?? prevented[0] ?? {}
-  if (place === undefined) return { effect: 'not found', topics }
+  if (place === undefined) return notFound(topics)
   const own: Obstacle = taking
     ? { reason: 'undone', name: taking.place }
     : { reason: 'unknown form', name: place }
@@ -81,4 +81,9 @@ const uncertain: readonly Obstacle['reason'][] = [
 function isCertain(obstacle: Obstacle | undefined): boolean {
   if (obstacle === undefined || obstacle.isUnused) return false
   return obstacle.reason === 'line ends' ? obstacle.line === 1 : !uncertain.includes(obstacle.reason)
+}
+
+/** Nothing was found, but an unread file of these topics may have it. */
+export function notFound(topics: readonly Topic[]): Found {
+  return { effect: 'not found', topics }
 }

@@ -4,7 +4,8 @@ import { listEntrances, listProxiedPorts } from '../../../balancers/proxy/runnin
 import { type DirectorOptions, directorOptions } from '../../../checks/lvs-director/options.ts'
 import { kernelTable, lacksKeepalived, noKeepalived } from '../../../checks/other-servers/find.ts'
 import { fix, look } from '../../../core/action.ts'
-import { isOfLoopback } from '../../../core/address.ts'
+import { addressesOf, isOfLoopback, vipsOf } from '../../../core/address.ts'
+import { undefinedIfEmpty } from '../../../core/lists.ts'
 import { quoteWord, splitWords } from '../../../core/shell-word.ts'
 import { networkOf } from '../../../core/subnet.ts'
 import type { DescribedModel, OtherServer } from '../../../parsers/keepalived/configuration.ts'
@@ -19,14 +20,14 @@ import {
   type ConfigLocation,
   findKeepalivedOf,
   findManager,
-  locateConfig,
+  locateByOptions,
   readLocated,
 } from '../../../probe/host/keepalived-config.ts'
 import { startsAtBoot } from '../../../probe/host/keepalived-service.ts'
 import { readLocalAddresses } from '../../../probe/host/local-addresses.ts'
 import { readSockets } from '../../../probe/host/sockets.ts'
-import { readTextFile } from '../../../probe/host/text-file.ts'
-import { failure, type Outcome, success } from '../../../probe/outcome.ts'
+import { readHostName } from '../../../probe/host/text-file.ts'
+import { failure, type Outcome, success, valueIfOk } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { forFirstLook } from '../../../probe/share.ts'
 import { parseCall } from '../../../runtime/extra-opts/expand.ts'
@@ -58,8 +59,8 @@ async function readSelf(
   const words = splitWords(call ?? '').slice(1)
   const options = await parseCall('check_lvs_director', directorOptions, words, probes)
   if (!options.ok) return options
-  const { config, 'config-id': configId, 'pid-file': pidFile } = options.value
-  const location = await locateConfig({ config, configId, pidFile }, probes)
+
+  const location = await locateByOptions(options.value, probes)
   if (!location.ok) return location
   if (await lacksKeepalived(options.value['no-keepalived'], probes))
     return success(await readTable(await hasNoTrace(location.value, probes), probes, deadline))
@@ -94,7 +95,7 @@ async function readTable(isAbsent: boolean, probes: Probes, deadline: Deadline):
 async function hasNoTrace({ path, origin }: ConfigLocation, probes: Probes): Promise<boolean> {
   if (origin !== 'default') return false
   const [file, processes] = await Promise.all([probes.describeFile(path), findKeepalived({}, probes)])
-  const { running, elsewhere = [] } = processes.ok ? processes.value : {}
+  const { running, elsewhere = [] } = valueIfOk(processes) ?? {}
   const hasNoProcess: boolean = processes.ok && running === undefined && elsewhere.length === 0
   return !file.ok && file.kind === 'missing' && hasNoProcess && !(await startsAtBoot(probes))
 }
@@ -120,7 +121,7 @@ async function readKeepalived(
   const { model } = read.value
   const host = await describeHost(model, probes, deadline)
   const keepalived = await findKeepalivedOf(location, options['pid-file'], model.global, probes)
-  const own = keepalived.ok ? keepalived.value.running : undefined
+  const own = valueIfOk(keepalived)?.running
   // With `instance`, the other keepalived runs beside this one.
   if (mismatch !== undefined && own !== undefined) return mismatch
   const manager = findManager(location, model.global, own)
@@ -142,27 +143,27 @@ type Addressed = Pick<DescribedModel, 'instances' | 'virtualServers'>
 type DescribedHost = Pick<Self, 'hostName' | 'addresses' | 'listening' | 'proxied' | 'withoutDefault'>
 
 async function describeHost(model: Addressed, probes: Probes, deadline: Deadline): Promise<DescribedHost> {
-  const [sockets, addresses, name] = await Promise.all([
+  const [sockets, addresses, hostName] = await Promise.all([
     readSockets(forFirstLook(probes), deadline),
     readLocalAddresses('/proc/net', probes),
-    readTextFile('/proc/sys/kernel/hostname', 1_000, probes),
+    readHostName(probes),
   ])
-  const vips = new Set(model.instances.flatMap(({ vips }) => vips.map(({ address }) => address)))
+  const vips = new Set(vipsOf(model.instances))
   const entrances = await listEntrances(probes, deadline)
   const [proxied, withoutDefault] = [listProxiedPorts(entrances), listWithoutDefault(entrances)]
   const isPublic = (address: string) => !isOfLoopback(address) && !address.startsWith('fe80:')
   return {
-    hostName: name.ok ? name.value.trim() : '',
+    hostName,
     addresses: selectAddresses(
-      (addresses.ok ? addresses.value : []).filter(each => isPublic(each) && !vips.has(each)),
+      (valueIfOk(addresses) ?? []).filter(each => isPublic(each) && !vips.has(each)),
       model,
     ),
     listening: (sockets.ok ? sockets.value.sockets : [])
       .filter(({ protocol, address }) => protocol === 'TCP' && isPublic(address))
       .map(({ address, port }) => ({ address, port }))
       .slice(0, mostListed.listening),
-    proxied: proxied.length === 0 ? undefined : proxied.slice(0, mostListed.listening),
-    withoutDefault: withoutDefault.length === 0 ? undefined : withoutDefault.slice(0, mostListed.listening),
+    proxied: undefinedIfEmpty(proxied.slice(0, mostListed.listening)),
+    withoutDefault: undefinedIfEmpty(withoutDefault.slice(0, mostListed.listening)),
   }
 }
 
@@ -189,9 +190,9 @@ export function selectAddresses(
   const named = new Set([
     ...instances.flatMap(({ unicastSource, unicastPeers, vips }) => [
       ...[unicastSource ?? [], unicastPeers].flat().map(({ value }) => value),
-      ...vips.map(({ address }) => address),
+      ...addressesOf(vips),
     ]),
-    ...virtualServers.flatMap(({ realServers }) => realServers.map(({ address }) => address)),
+    ...virtualServers.flatMap(({ realServers }) => addressesOf(realServers)),
   ])
   const placeOf = (address: string) => networkOf(address, address.includes(':') ? 64 : 24)
   const near = new Set([...named].map(placeOf))

@@ -1,6 +1,7 @@
 import { findLoaded, findStartTime, listLoads } from '../../../checks/lvs-director/daemon/config-loaded.ts'
 import { findNewest } from '../../../checks/lvs-director/daemon/gather/expected.ts'
 import type { DirectorOptions } from '../../../checks/lvs-director/options.ts'
+import { keepalivedUnit } from '../../../core/systems.ts'
 import { filesOf } from '../../../parsers/keepalived/read-config.ts'
 import type { ConfigFiles } from '../../../parsers/keepalived/sources.ts'
 import type { LogLine } from '../../../parsers/log/event.ts'
@@ -11,7 +12,7 @@ import { readLogOf } from '../../../probe/host/keepalived-log.ts'
 import type { Manager } from '../../../probe/host/keepalived-manager.ts'
 import { readUptime } from '../../../probe/host/processes.ts'
 import { readLastReload } from '../../../probe/host/systemd.ts'
-import { type Outcome, success } from '../../../probe/outcome.ts'
+import { type Outcome, success, valueIfOk } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import type { Description } from '../../wire/description/description.ts'
 
@@ -39,8 +40,8 @@ export async function findLoad(
   const since = findStartTime(known)
   if (since === undefined) return { loaded: 'unknown' }
   if (findLoaded(known, 0) === 'yes') return { loaded: 'yes' }
-  const owner = { running: keepalived.ok ? keepalived.value.running : undefined, manager }
-  const unit = manager === undefined ? 'keepalived.service' : manager.unit
+  const owner = { running: valueIfOk(keepalived)?.running, manager }
+  const unit = manager === undefined ? keepalivedUnit : manager.unit
   const [log, reloaded] = await Promise.all([
     options['no-log']
       ? undefined

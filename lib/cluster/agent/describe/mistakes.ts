@@ -2,6 +2,7 @@ import { allowForUnknownFiles } from '../../../checks/keepalived-config/file/gat
 import { lintInterfaces } from '../../../checks/keepalived-config/host/gather/interfaces.ts'
 import { rules, stateOf } from '../../../checks/keepalived-config/rules.ts'
 import { type Action, fix } from '../../../core/action.ts'
+import { orderBy } from '../../../core/lists.ts'
 import { spell } from '../../../core/phrase.ts'
 import { severity } from '../../../core/state.ts'
 import { listSome, shorten } from '../../../core/text.ts'
@@ -34,8 +35,10 @@ export function listMistakes(
   )
   return found
     .toSorted(
-      (one, other) =>
-        +other.isFatal - +one.isFatal || severity(stateOf(one.rule)) - severity(stateOf(other.rule)),
+      orderBy(
+        each => !each.isFatal,
+        each => severity(stateOf(each.rule)),
+      ),
     )
     .slice(0, mostListed.mistakes)
     .map(({ isFatal, ...each }) => {

@@ -1,6 +1,7 @@
 import { compare } from '../../../checks/ipvs-drift/compare/compare.ts'
 import { type DirectorSetup, findOtherServers, kernelTable } from '../../../checks/other-servers/find.ts'
 import { followEntries, type KnownEntry } from '../../../checks/other-servers/history.ts'
+import { undefinedIfEmpty } from '../../../core/lists.ts'
 import { toVirtualServer } from '../../../parsers/ipvs/virtual-servers.ts'
 import type { OtherServer } from '../../../parsers/keepalived/configuration.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
@@ -38,7 +39,7 @@ export async function describeOthers(
     ...declared.map(block => ({ ...block, origin: 'rules file' as const })),
     ...known.map(each => describeEntry(each, now)),
   ]
-  return all.length === 0 ? undefined : all
+  return undefinedIfEmpty(all)
 }
 
 /** A description must not change with each health check, so it has no weights of the table. */

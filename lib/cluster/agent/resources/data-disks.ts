@@ -1,6 +1,8 @@
 /** A database with a full disk still answers, and its log is often on that disk too. So only the free space shows the fault. */
+
 import { basename } from 'node:path'
 import { findLack } from '../../../probe/host/resources.ts'
+import { readTextOrEmpty } from '../../../probe/host/text-file.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import type { UsedDisk } from './facts.ts'
 
@@ -30,8 +32,7 @@ export async function markDataDisks(pid: number, disks: UsedDisk[], probes: Prob
 
 /** These servers work in their data folder. Only root may follow that link, so the door relies on the command line. */
 async function findDataFolder(pid: number, probes: Probes): Promise<string | undefined> {
-  const read = await probes.readFile(`/proc/${pid}/cmdline`, 65_536)
-  const line: string = read.ok ? read.value.toString() : ''
+  const line: string = await readTextOrEmpty(`/proc/${pid}/cmdline`, 65_536, probes)
   const usual: string | undefined = usualFolders.get(basename(line.split('\0', 1)[0] ?? ''))
   if (usual === undefined) return undefined
   if ((await probes.describeSpace(`/proc/${pid}/cwd`)).ok) return `/proc/${pid}/cwd`

@@ -2,12 +2,14 @@
 
 import { presentSeconds } from '../../../balancers/traffic/traffic.ts'
 import type { LocalFacts } from '../../../checks/lvs-realserver/facts.ts'
+import { sumOf } from '../../../core/lists.ts'
 import { formats } from '../../../parsers/host/formats.ts'
 import { parseListenQueues } from '../../../parsers/host/resources.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import type { Rise } from '../../../probe/host/counter-memory.ts'
 import { readKernelCounters } from '../../../probe/host/kernel-counters.ts'
 import { askProgram } from '../../../probe/host/sources.ts'
+import { valueIfOk } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import type { Shortages } from './facts.ts'
 
@@ -48,10 +50,10 @@ export async function findOverflow(
   const usual: number = accepted === undefined ? 0 : (accepted.by / accepted.seconds) * rise.seconds
   if (rise.by < Math.max(least.drops, usual * least.share)) return undefined
   const output = await askProgram(['ss', '-Hlntm'], formats.listenQueues, probes, deadline)
-  const { own = [], others = [] } = Object.groupBy(parseListenQueues(output.ok ? output.value : ''), each =>
+  const { own = [], others = [] } = Object.groupBy(parseListenQueues(valueIfOk(output) ?? ''), each =>
     ports.includes(each.port) ? 'own' : 'others',
   )
-  const dropped: number = own.reduce((sum, each) => sum + each.dropped, 0)
+  const dropped: number = sumOf(own, each => each.dropped)
   const [worst] = own.toSorted((one, other) => other.dropped - one.dropped)
   if (worst === undefined || dropped < rise.by / 2 || others.some(each => each.waiting > each.backlog))
     return undefined

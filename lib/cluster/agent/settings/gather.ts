@@ -6,21 +6,21 @@ import type { DriftFacts } from '../../../checks/ipvs-drift/facts.ts'
 import { findLoaded, listLoads } from '../../../checks/lvs-director/daemon/config-loaded.ts'
 import type { DirectorFacts } from '../../../checks/lvs-director/facts.ts'
 import type { DirectorOptions } from '../../../checks/lvs-director/options.ts'
-import type { RealServerFacts } from '../../../checks/lvs-realserver/facts.ts'
 import { markTime, type Setting } from '../../../core/setting.ts'
 import { rulesFiles } from '../../../core/systems.ts'
 import { parseTimeouts } from '../../../parsers/ipvs/limits.ts'
 import { filesOf } from '../../../parsers/keepalived/read-config.ts'
 import { listKeepalivedSettings } from '../../../parsers/settings/keepalived.ts'
 import { parseLimitSettings } from '../../../parsers/settings/limits.ts'
-import { locateConfig, readLocated } from '../../../probe/host/keepalived-config.ts'
+import { locateByOptions, readLocated } from '../../../probe/host/keepalived-config.ts'
 import { processOf } from '../../../probe/host/keepalived-process.ts'
 import { readProcess } from '../../../probe/host/processes.ts'
 import { parseTextFile } from '../../../probe/host/text-file.ts'
+import { valueIfOk } from '../../../probe/outcome.ts'
 import { readShared } from '../../../probe/share.ts'
 import type { Section } from '../../wire/settings/schema.ts'
 import { readComplete } from '../describe/describe-self.ts'
-import { type Checked, factsOf } from '../run-check.ts'
+import { type Checked, factsOf, listRealServerFacts } from '../run-check.ts'
 import { gatherNetwork } from './network.ts'
 import { findVersion, gatherProxy, gatherStopped } from './proxies.ts'
 import type { Readings } from './readings.ts'
@@ -76,8 +76,8 @@ async function gatherKeepalived(
   if (own?.local === undefined || own.local.needsNoKeepalived) return []
   const facts = own.local
   const options = checked.find(each => each.facts === own)?.options as DirectorOptions
-  const given = { config: options.config, configId: options['config-id'], pidFile: options['pid-file'] }
-  const located = await locateConfig(given, probes)
+
+  const located = await locateByOptions(options, probes)
   const files = located.ok ? await readLocated(located.value, probes, deadline) : located
   const name: string = 'keepalived.conf'
   if (!files.ok) return [makeSection(name, 'keepalived', files)]
@@ -98,7 +98,7 @@ async function gatherKeepalived(
           probes,
         ),
   }
-  const running = facts.keepalived.ok ? facts.keepalived.value.running : undefined
+  const running = valueIfOk(facts.keepalived)?.running
   if (running === undefined) return [section]
   const loaded = findLoaded(facts, 0)
   const load = { time: Math.max(...listLoads(facts)), isEdited: loaded === 'no' }
@@ -137,7 +137,7 @@ async function findServers(
   proxies: readonly FoundProxy[],
   { probes }: OwnContext,
 ): Promise<Program[]> {
-  const listeners = factsOf<RealServerFacts>('check_lvs_realserver', checked)
+  const listeners = listRealServerFacts(checked)
     .flatMap(({ local }) => local?.path?.listeners ?? [])
     .filter(({ pid }) => proxies.every(({ family }) => !family.members.includes(pid)))
   const found = [...new Map(listeners.map(({ name, pid }) => [name, pid]))].slice(0, mostServers)

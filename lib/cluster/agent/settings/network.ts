@@ -1,6 +1,8 @@
 /** The settings of the network of this host. */
+
 import { explainUnread } from '../../../checks/packet-filter/facts.ts'
 import { formatCount, limits } from '../../../core/limits.ts'
+import { unique } from '../../../core/lists.ts'
 import type { Setting } from '../../../core/setting.ts'
 import { networkOf } from '../../../core/subnet.ts'
 import { formats } from '../../../parsers/host/formats.ts'
@@ -18,7 +20,7 @@ import {
 import { askIp } from '../../../probe/host/iproute.ts'
 import { readSockets } from '../../../probe/host/sockets.ts'
 import { askProgram, readKernelFileStart } from '../../../probe/host/sources.ts'
-import { type Failure, failure } from '../../../probe/outcome.ts'
+import { type Failure, failure, valueIfOk } from '../../../probe/outcome.ts'
 import type { Section } from '../../wire/settings/schema.ts'
 import type { Context } from '../run-check.ts'
 import type { Readings } from './readings.ts'
@@ -57,7 +59,7 @@ export async function gatherNetwork({ firewall }: Readings, context: Context): P
       : explainUnread(firewall ?? 'not asked')
   return [
     makeSection('packet filter', 'filter', filter),
-    makeSection('links', 'link', listLinkSettings(links, queues.ok ? queues.value : undefined)),
+    makeSection('links', 'link', listLinkSettings(links, valueIfOk(queues))),
     makeSection('addresses', 'address', listAddressSettings(links)),
     ...(await gatherSysctls(links, usesIpv6, context)),
     ...routes,
@@ -84,7 +86,7 @@ function listNetworks(links: readonly Fields[]): string[] {
     .flatMap(
       ({ local, prefixlen, scope }) => (scope === 'global' && networkOf(`${local}`, Number(prefixlen))) || [],
     )
-  return [...new Set(all)].slice(0, mostNetworks)
+  return unique(all).slice(0, mostNetworks)
 }
 
 /** The kernel derives these from the size of its memory, so they differ between hosts that nobody has tuned. */

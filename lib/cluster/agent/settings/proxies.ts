@@ -9,19 +9,21 @@ import { type FoundProxy, readConfig } from '../../../balancers/proxy/running.ts
 import { splitAddress } from '../../../balancers/tree.ts'
 import { parseAddress } from '../../../core/address.ts'
 import { limits } from '../../../core/limits.ts'
+import { unique } from '../../../core/lists.ts'
 import { markTime, type Setting } from '../../../core/setting.ts'
 import { type Deadline, withinSeconds } from '../../../probe/deadline.ts'
+import type { Outcome } from '../../../probe/outcome.ts'
 import type { Section } from '../../wire/settings/schema.ts'
 import { addLoaded, type Load, makeSection, type OwnContext, openOwnSettings } from './section.ts'
 
 /** @param name tells it from the other proxies of this host */
 export async function gatherProxy(name: string, proxy: FoundProxy, context: OwnContext): Promise<Section[]> {
   const { config, loaded: time } = proxy
-  const title: string = `config of ${name}`
-  if (!config.ok) return [makeSection(title, 'proxy', config)]
+
+  if (!config.ok) return [describeConfig(name, config)]
   const edit = await findEdit(proxy, config.value, context.probes)
   const load: Load = { time, isEdited: 'unknown', reload: formatReload(proxy) }
-  const files: Section = makeSection(title, 'proxy', config.value.listSettings?.() ?? [])
+  const files: Section = describeConfig(name, config)
   const sections: Section[] = [
     await addLoaded(files, edit?.isOfConfig ? { ...load, isEdited: true } : load, context),
   ]
@@ -62,9 +64,7 @@ export async function gatherStopped(running: readonly FoundProxy[], context: Own
     if (!isRecent || !paths.every(each => usualPath.test(each))) return []
     const config = await readConfig(await proxy.loadReader(), paths, new ProxyFiles(context.probes))
     if (!config.ok) return []
-    return [
-      { ...makeSection(`config of ${name}`, 'proxy', config.value.listSettings?.() ?? []), isStopped: true },
-    ]
+    return [{ ...describeConfig(name, config), isStopped: true }]
   })
   return (await Promise.all(all)).flat()
 }
@@ -94,7 +94,7 @@ async function resolveNames({ pools }: LocatedConfig, { probes, deadline }: OwnC
   const all = names.slice(0, limits.askedBackEnds).map(async (name): Promise<Setting[]> => {
     const found = await probes.resolve(name, undefined, soon)
     if (!found.ok && soon.signal.aborted) return []
-    const value: string = found.ok ? [...new Set(found.value)].sort().join(' ') : 'none'
+    const value: string = found.ok ? unique(found.value).sort().join(' ') : 'none'
     return [{ name: `address of ${name}`, value, isOptional: true }]
   })
   return (await Promise.all(all)).flat()
@@ -117,4 +117,8 @@ export async function findVersion(
   const [version] = (run.ok && /\d{1,3}\.\d[\w.+~-]{0,40}/.exec(run.value.stdout + run.value.stderr)) || []
   if (version !== undefined) await file.save(head + version)
   return version
+}
+
+function describeConfig(name: string, config: Outcome<Pick<LocatedConfig, 'listSettings'>>): Section {
+  return makeSection(`config of ${name}`, 'proxy', config.ok ? (config.value.listSettings?.() ?? []) : config)
 }

@@ -1,8 +1,11 @@
 /** One number that changes with the scripts of keepalived, and with the files that they may load at a failover. */
+
 import { dirname, join } from 'node:path'
 import { searchProgram } from '../../../checks/keepalived-config/host/gather/scripts.ts'
 import { checksum, makeChecksum } from '../../../core/checksum.ts'
+import { unique } from '../../../core/lists.ts'
 import type { Script } from '../../../parsers/keepalived/model.ts'
+import { listNames } from '../../../probe/host/text-file.ts'
 import type { Probes } from '../../../probe/probes.ts'
 
 type FileProbes = Pick<Probes, 'describeFile' | 'readFile' | 'listFolder' | 'door'>
@@ -28,7 +31,7 @@ export async function sumScripts(
   probes: FileProbes,
 ): Promise<number | undefined> {
   const programs: string[] = await Promise.all(
-    [...new Set(scripts.map(({ words: [program = ''] }) => program))]
+    unique(scripts.map(({ words: [program = ''] }) => program))
       .filter(each => !each.startsWith('<'))
       .map(async each =>
         each.includes('/') ? each : ((await searchProgram(each, probes.describeFile))?.path ?? each),
@@ -80,8 +83,8 @@ async function listUsed(path: string, text: string, probes: FileProbes): Promise
     each => !ofSystem.test(each),
   )
   const near = folders.map(async (folder): Promise<string[]> => {
-    const names = await probes.listFolder(folder, 10 * maxFiles)
-    return names.ok ? names.value.filter(name => words.has(name)).map(name => join(folder, name)) : []
+    const names = await listNames(folder, 10 * maxFiles, probes)
+    return names.filter(name => words.has(name)).map(name => join(folder, name))
   })
   return [...listPaths(commands), ...(await Promise.all(near)).flat()]
 }

@@ -7,12 +7,10 @@ import type { Target } from '../fault.ts'
 import type { Service } from '../parts.ts'
 import { isLeftOver, listAsked } from '../services.ts'
 
-/** The weakest comes first. */
-export const strengths = ['not tested', 'connections', 'own requests', 'served'] as const
-
 /** A Claim is the most that any output may say while no alarm is about clients. */
 export interface Claim {
-  readonly strength: (typeof strengths)[number]
+  /** How much the evidence proves, from least to most. */
+  readonly strength: 'not tested' | 'connections' | 'own requests' | 'served'
   /** Something speaks against the good news, or a part is not tested. */
   readonly isQualified: boolean
   /** The websites for which neither our requests nor real clients have a fresh result. */

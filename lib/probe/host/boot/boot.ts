@@ -1,3 +1,4 @@
+import { namesOf } from '../../../core/lists.ts'
 import { networkFolders } from '../../../core/systems.ts'
 import { ownTunnels } from '../../../parsers/host/boot/commands.ts'
 import { listLines } from '../../../parsers/host/boot/lines.ts'
@@ -54,11 +55,7 @@ export async function readBoot(known: Known, probes: Probes, deadline: Deadline)
   const files = new BootFiles(probes, deadline)
   const [services, kernel] = [await Services.read(files), await readKernelFiles(files)]
   const given: Interface[] = known.interfaces.filter(isGiven)
-  const programs = new KnownPrograms(files, services, kernel, [
-    'lo',
-    ...ownTunnels,
-    ...given.map(({ name }) => name),
-  ])
+  const programs = new KnownPrograms(files, services, kernel, ['lo', ...ownTunnels, ...namesOf(given)])
   const begin = (task: string, obstacle?: Obstacle): BootCall => {
     const environment = new Map([['PATH', usualPath]])
     return { task, place: task, isSure: services.hasSystemd, obstacle, environment, depth: 0 }
@@ -168,9 +165,7 @@ async function runCronJobs(path: string, isShared: boolean, cron: Origin, progra
 /** The words of each line that may start a unit in a way that the agent does not follow. */
 function listNamedUnits(effects: readonly Effect[]): Set<string> {
   const words: Effect[] = effects.filter(({ kind, obstacle }) => kind === 'mention' && obstacle === undefined)
-  const lines = [...Map.groupBy(words, ({ place }) => place).values()].map(line =>
-    line.map(({ name }) => name),
-  )
+  const lines = [...Map.groupBy(words, ({ place }) => place).values()].map(line => namesOf(line))
   return new Set(lines.filter(line => /\bsystemctl\b.*\b(?:re)?start\b/.test(line.join())).flat())
 }
 

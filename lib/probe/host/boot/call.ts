@@ -31,3 +31,8 @@ export interface Programs {
   readLasting(path: string, origin: Origin): Promise<string | undefined>
   testFile(test: string, path: string): Promise<Status>
 }
+
+/** False if one condition fails. Otherwise undefined if one is unknown. */
+export function allHold(conditions: readonly Status[]): Status {
+  return conditions.includes(false) ? false : conditions.every(Boolean) || undefined
+}

@@ -7,7 +7,7 @@ import type { Deadline } from '../../deadline.ts'
 import { findDistrust, limitSight } from '../../distrust.ts'
 import type { FileFacts } from '../../files/file-facts.ts'
 import { matches } from '../../files/glob.ts'
-import { type Failure, failure, type Outcome, success } from '../../outcome.ts'
+import { type Failure, failure, type Outcome, success, valueIfOk } from '../../outcome.ts'
 import type { Probes } from '../../probes.ts'
 import { scriptLimit } from '../script-flaw.ts'
 
@@ -94,7 +94,7 @@ export class BootFiles {
     const names = known ?? (await this.limitedProbes.listFolder(folder, most.names))
     this.#folders.set(folder, names)
     if (!names.ok) this.#note(folder, topic, names)
-    return names.ok ? names.value : []
+    return valueIfOk(names) ?? []
   }
 
   /** The paths for a pattern in the last part. A path without a pattern may not exist. */

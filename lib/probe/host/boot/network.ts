@@ -15,7 +15,7 @@ import {
 } from '../../../parsers/host/boot/network-files.ts'
 import type { Interface } from '../../../parsers/host/interface.ts'
 import { matches } from '../../files/glob.ts'
-import type { Programs } from './call.ts'
+import { allHold, type Programs } from './call.ts'
 import type { Origin } from './effect.ts'
 import type { BootFiles } from './files.ts'
 
@@ -124,7 +124,7 @@ function fits(entries: readonly Entry[], { name, mac = '', kind }: Interface): b
       ? patterns.some(each => matches(each, name))
       : undefined
   })
-  return results.length === 0 || results.includes(false) ? false : results.every(Boolean) || undefined
+  return results.length > 0 && allHold(results)
 }
 
 function listApplied(entries: readonly Entry[]): Entry[] {

@@ -1,6 +1,6 @@
 import { type Entry, findValue, isYes, selectEntries } from '../../../parsers/host/boot/lines.ts'
 import { expandCommand, listAssignments, parseEnvironmentFile } from '../../../parsers/host/service-unit.ts'
-import type { BootCall, Programs, Status } from './call.ts'
+import { allHold, type BootCall, type Programs, type Status } from './call.ts'
 import type { Obstacle, Origin } from './effect.ts'
 import type { Unit } from './units.ts'
 
@@ -139,5 +139,5 @@ async function checkConditions(unit: Unit, programs: Programs): Promise<Status> 
       results.push(required !== undefined && required.obstacle?.reason !== 'masked')
     }
   }
-  return results.includes(false) ? false : results.every(Boolean) || undefined
+  return allHold(results)
 }

@@ -1,3 +1,4 @@
+import { unique } from '../../../core/lists.ts'
 import { makeUnitFile, type UnitFile } from '../../../parsers/host/boot/unit-file.ts'
 import type { Obstacle } from './effect.ts'
 import type { BootFiles } from './files.ts'
@@ -91,13 +92,13 @@ export class Services {
     const names = this.hasSystemd
       ? await Promise.all(inFolders.map(each => this.#files.list(each, 'units')))
       : []
-    return [...new Set(names.flat())].filter(name => /[^@]\.service$/.test(name))
+    return unique(names.flat()).filter(name => /[^@]\.service$/.test(name))
   }
 
   async load(name: string): Promise<Unit | undefined> {
     if (!this.hasSystemd) return undefined
     const files: BootFiles = this.#files
-    const names: string[] = [...new Set([name, name.replace(/@.+\./, '@.')])]
+    const names: string[] = unique([name, name.replace(/@.+\./, '@.')])
     const [path] = await this.#locate(names)
     const about = path === undefined ? undefined : await files.describe(path)
     if (path === undefined || !about?.ok) return undefined

@@ -1,5 +1,6 @@
 import type { Checker } from '../../../parsers/keepalived/model.ts'
 import { type Deadline, withinSeconds } from '../../deadline.ts'
+import { singlePing } from '../../net/single-ping.ts'
 import type { Target } from '../../net/target.ts'
 import type { Probes } from '../../probes.ts'
 import { failedWith, passed, unknown, type Verdict, wrongAnswer } from './verdict.ts'
@@ -46,13 +47,13 @@ async function askServer(checker: Asked, seconds: number, probes: Asking, own: D
     }
     case 'smtp':
       return greet(question.helo, target, probes, own)
-    case 'dns': {
-      const { askDns } = await import('./datagrams.ts')
-      return askDns(question, { address, port, source: source?.address }, probes, own)
-    }
+    case 'dns':
     case 'udp': {
-      const { askUdp } = await import('./datagrams.ts')
-      return askUdp(question, { address, port, source: source?.address }, probes, own)
+      const { askDns, askUdp } = await import('./datagrams.ts')
+      const server = { address, port, source: source?.address }
+      return question.kind === 'dns'
+        ? askDns(question, server, probes, own)
+        : askUdp(question, server, probes, own)
     }
     default:
       return type === 'PING_CHECK' ? ping(checker, seconds, probes, own) : connect(target, probes, own)
@@ -67,14 +68,7 @@ async function connect(target: Target, probes: Asking, deadline: Deadline): Prom
 async function ping(checker: Asked, seconds: number, probes: Asking, deadline: Deadline): Promise<Verdict> {
   const { address = '', source } = checker
   const wait = Math.max(1, Math.floor(seconds))
-  const request = {
-    target: address,
-    packets: 1,
-    interval: 1,
-    seconds: wait,
-    size: 56,
-    source: source?.address,
-  }
+  const request = { ...singlePing(address, wait), source: source?.address }
   const reply = await probes.ping(request, deadline)
   if (!reply.ok) return isOurFault(reply.kind) ? unknown(reply.text) : failedWith(reply)
   return reply.value.received > 0

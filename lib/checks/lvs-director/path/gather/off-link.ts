@@ -5,8 +5,8 @@ import { isPartOf, makeRouter, type RouteEntry } from '../../../../parsers/host/
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { readRoute } from '../../../../probe/host/iproute.ts'
 import { readRoutesFor } from '../../../../probe/host/routes.ts'
+import { singlePing } from '../../../../probe/net/single-ping.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import { singlePing } from '../../../single-ping.ts'
 import type { ListedServer, OffLink } from '../facts.ts'
 import { addAlike } from './real-servers.ts'
 

@@ -1,5 +1,6 @@
 import { fix } from '../../../../core/action.ts'
-import { familyOf } from '../../../../core/address.ts'
+import { familyOf, vipsOf } from '../../../../core/address.ts'
+import { unique } from '../../../../core/lists.ts'
 import { follow, followMark } from '../../../../parsers/firewall/follow.ts'
 import type { Packet } from '../../../../parsers/firewall/packet.ts'
 import type { Rule, Ruleset } from '../../../../parsers/firewall/ruleset.ts'
@@ -9,7 +10,7 @@ import type { Effect } from '../../../../probe/host/boot/effect.ts'
 import { mayAdminister, readFirewall } from '../../../../probe/host/firewall.ts'
 import { failure } from '../../../../probe/outcome.ts'
 import type { Roles } from '../roles.ts'
-import { conclude, doubtPlace, type Found, type FoundNeed, select } from '../search.ts'
+import { conclude, doubtPlace, type Found, type FoundNeed, notFound, select } from '../search.ts'
 
 /** The packet filter after a boot, and now. */
 export interface Filters {
@@ -45,7 +46,7 @@ export async function readFilters({ usesFirewall }: Roles, boot: Boot): Promise<
 }
 
 function load(loads: readonly Effect[]): Ruleset | undefined {
-  if (loads.some(({ isSure, value }) => !isSure || value === undefined)) return undefined
+  if (loads.some(isUncertain)) return undefined
   const textsOf = (program: string): string[] =>
     loads.flatMap(({ name, value = '' }) => (name === program ? value : []))
   // `flush ruleset` also removes the rules of iptables, and units start in any order.
@@ -67,8 +68,8 @@ export function findSavedRule(
 ): Found {
   const givesAlone = (effects: readonly Effect[]): boolean => gives(load(effects) ?? [])
   if (saved === undefined) {
-    const place = loads.find(({ isSure, value }) => !isSure || value === undefined)?.place ?? loads[0]?.place
-    return place === undefined ? { effect: 'not found', topics } : doubtPlace(place, topics)
+    const place = loads.find(isUncertain)?.place ?? loads[0]?.place
+    return place === undefined ? notFound(topics) : doubtPlace(place, topics)
   }
   if (gives(saved)) {
     const giver = loads.slice(0, 20).find(each => givesAlone([each])) ?? loads[0]
@@ -81,9 +82,7 @@ export function findSavedRule(
   const [first] = blocked.values().find(givesAlone) ?? []
   if (first !== undefined) return conclude(first.place, first.obstacle, topics)
   const isCertain: boolean = live !== undefined && gives(live) && !hasFirewalld && isPlain(saved)
-  return isCertain
-    ? conclude(undefined, { reason: 'run time', name }, topics)
-    : { effect: 'not found', topics }
+  return isCertain ? conclude(undefined, { reason: 'run time', name }, topics) : notFound(topics)
 }
 
 const isUnknown = ({ conditions, actions }: Rule): boolean =>
@@ -129,11 +128,11 @@ export function findRedirect(vip: string, roles: Roles, filters: Filters): Found
 /** Without its mark, no packet reaches a virtual server. Each packet that gets it now must get it again. */
 export function findMarks(roles: Roles, filters: Filters): FoundNeed[] {
   const { instances = [], virtualServers = [] } = roles.director?.model ?? {}
-  const vips: string[] = instances.flatMap(each => each.vips.map(({ address }) => address))
+  const vips: string[] = vipsOf(instances)
   const marks = virtualServers.flatMap(({ targets }) =>
     targets.flatMap(each => (each.kind === 'fwmark' ? each.fwmark : [])),
   )
-  return [...new Set(marks)].map(mark => {
+  return unique(marks).map(mark => {
     const listMarked = (ruleset: Ruleset): Packet[] =>
       ruleset
         .flatMap(({ rules }) =>
@@ -163,4 +162,9 @@ export function findMarks(roles: Roles, filters: Filters): FoundNeed[] {
     filters.boot.files.unread.set('marks', { topic: 'marks', problem })
     return { kind: 'mark', name: `${mark}`, effect: 'not found', place: found.place, topics: ['marks'] }
   })
+}
+
+/** True if the boot may skip this load, or if its rules are unknown. */
+function isUncertain({ isSure, value }: Effect): boolean {
+  return !isSure || value === undefined
 }

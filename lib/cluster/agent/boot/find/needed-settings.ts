@@ -1,5 +1,5 @@
 import { findFacing } from '../../../../checks/lvs-realserver/interfaces/director-links.ts'
-import { familyOf } from '../../../../core/address.ts'
+import { addressesOf, familyOf } from '../../../../core/address.ts'
 import { readNumbers } from '../../../../parsers/host/boot/sysctl-files.ts'
 import { holdingsOf } from '../../../../parsers/host/interface.ts'
 import type { Boot } from '../../../../probe/host/boot/boot.ts'
@@ -104,7 +104,7 @@ async function listSwitches({ director, local }: Roles, boot: Boot): Promise<Sys
     realServers.filter(({ method }) => method === 'NAT'),
   )
   const sockets = await readSockets(boot.files.probes, boot.files.deadline)
-  const bound = new Set(sockets.ok ? sockets.value.sockets.map(({ address }) => address) : [])
+  const bound = new Set(sockets.ok ? addressesOf(sockets.value.sockets) : [])
   const needed: Pick<Sysctl, 'key' | 'alias'>[] = []
   for (const family of [4, 6]) {
     const forwarding = `net/ipv${family}/conf/all/forwarding`

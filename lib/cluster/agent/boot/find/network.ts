@@ -1,8 +1,9 @@
 import { findFacing, isInNetwork } from '../../../../checks/lvs-realserver/interfaces/director-links.ts'
 import { readLocalRoutes } from '../../../../checks/lvs-realserver/vips/gather.ts'
 import { look } from '../../../../core/action.ts'
-import { familyOf } from '../../../../core/address.ts'
+import { familyOf, vipsOf } from '../../../../core/address.ts'
 import type { Gap } from '../../../../core/gap.ts'
+import { unique } from '../../../../core/lists.ts'
 import { holdingsOf, type Interface, isLoopback } from '../../../../parsers/host/interface.ts'
 import { localRouteOf } from '../../../../parsers/host/local-route.ts'
 import type { Model } from '../../../../parsers/keepalived/model.ts'
@@ -10,6 +11,7 @@ import { listNeededVips } from '../../../../parsers/keepalived/services.ts'
 import { type Boot, isGiven } from '../../../../probe/host/boot/boot.ts'
 import { readDefaultRoutes, readFouPorts } from '../../../../probe/host/iproute.ts'
 import { mostFacts, type Need } from '../../../wire/boot.ts'
+import { tunnelNames } from '../../own-calls.ts'
 import type { Roles } from '../roles.ts'
 import { type Found, type FoundNeed, select, weighEffects } from '../search.ts'
 import { type Filters, findRedirect } from './filter.ts'
@@ -19,7 +21,7 @@ const bootedKinds = /^(?:bond|bridge|dummy|ip6tnl|ipip|macvlan|vlan)$/
 
 /** The VIPs that a real server, or a director without VRRP, needs as addresses of its own. keepalived restores those that it moves. */
 export function listOwnVips({ targets, director, interfaces }: Roles): string[] {
-  const moved = new Set(director?.model.instances.flatMap(({ vips }) => vips.map(({ address }) => address)))
+  const moved = new Set(vipsOf(director?.model.instances ?? []))
   const vips = new Set([
     ...targets.flatMap(({ method, vip }) => (method === 'NAT' ? [] : (vip ?? []))),
     ...(director === undefined ? [] : listNeededVips(director.model).slice(0, mostFacts)),
@@ -67,8 +69,8 @@ export function listInterfaces(roles: Roles): Interface[] {
     ...(director?.model.interfaces.map(({ name }) => name) ?? []),
     ...listOwnVips(roles).flatMap(vip => holdingsOf(vip, interfaces).map(each => each.interface.name)),
     ...listFacing(roles),
-    ...(targets.some(({ method }) => method === 'TUN') ? ['tunl0', 'ip6tnl0', 'gre0', 'ip6gre0'] : []).filter(
-      name => interfaces.some(each => each.name === name && each.flags.includes('UP')),
+    ...(targets.some(({ method }) => method === 'TUN') ? tunnelNames : []).filter(name =>
+      interfaces.some(each => each.name === name && each.flags.includes('UP')),
     ),
   ])
   for (const name of names) names.add(interfaces.find(each => each.name === name)?.below ?? name)
@@ -78,8 +80,8 @@ export function listInterfaces(roles: Roles): Interface[] {
 /** The interfaces on which a real server hears the directors. */
 function listFacing({ targets, interfaces, gateways }: Roles): string[] {
   const vips = new Set(targets.flatMap(({ method, vip }) => (method === 'NAT' ? gateways : (vip ?? []))))
-  const rips: string[] = [...new Set(targets.flatMap(({ rip }) => rip ?? []))]
-  return [...new Set([...vips].flatMap(vip => findFacing(vip, rips, interfaces)))]
+  const rips: string[] = unique(targets.flatMap(({ rip }) => rip ?? []))
+  return unique([...vips].flatMap(vip => findFacing(vip, rips, interfaces)))
 }
 
 export function findInterfaces(roles: Roles, boot: Boot): FoundNeed[] {
@@ -96,10 +98,7 @@ export function findInterfaces(roles: Roles, boot: Boot): FoundNeed[] {
 export function findAddresses(roles: Roles, boot: Boot): FoundNeed[] {
   const { director, interfaces } = roles
   const facing: string[] = listFacing(roles)
-  const moving = new Set([
-    ...listOwnVips(roles),
-    ...(director?.model.instances.flatMap(({ vips }) => vips.map(each => each.address)) ?? []),
-  ])
+  const moving = new Set([...listOwnVips(roles), ...vipsOf(director?.model.instances ?? [])])
   const own = (each: Interface): string[] =>
     each.addresses.flatMap(({ address, scope }) =>
       scope === 'global' && !moving.has(address) ? address : [],

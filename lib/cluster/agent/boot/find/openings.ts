@@ -6,6 +6,7 @@ import {
   out,
 } from '../../../../checks/lvs-director/packet-filter/packets-to-follow.ts'
 import type { Journey } from '../../../../checks/packet-filter/packet-to-follow.ts'
+import { unique } from '../../../../core/lists.ts'
 import { findDoubt, isDropped } from '../../../../parsers/firewall/doubt.ts'
 import { findTranslation, follow } from '../../../../parsers/firewall/follow.ts'
 import type { Packet } from '../../../../parsers/firewall/packet.ts'
@@ -152,7 +153,7 @@ async function compareFirewalld(journeys: readonly Journey[], { files }: Boot): 
     .filter(each => !lasting.includes(each))
     .map(each => each.split(' ')[1] ?? '')
     .filter(item => ports.has(item) || !/^\d+\//.test(item))
-  return [...new Set(names)].map(name => ({
+  return unique(names).map(name => ({
     kind: 'filter',
     name: name === 'rule' ? 'a rich rule' : name,
     ...conclude(undefined, { reason: 'run time', name, detail: 'firewalld' }, []),

@@ -1,12 +1,14 @@
 import { runsScriptAsMaster } from '../../../../checks/lvs-realserver/on-director/notify.ts'
+import { keepalivedUnit } from '../../../../core/systems.ts'
 import { parseContainerName, parseStarter } from '../../../../parsers/host/cgroup.ts'
 import { type Boot, ofKeepalived } from '../../../../probe/host/boot/boot.ts'
 import { nameSettings, namesPort, readSettings } from '../../../../probe/host/idle-units.ts'
 import type { Manager } from '../../../../probe/host/keepalived-manager.ts'
+import { askSsWithGroups } from '../../../../probe/host/listeners.ts'
 import { readTextFile } from '../../../../probe/host/text-file.ts'
 import type { Need } from '../../../wire/boot.ts'
 import type { OwnKeepalived, Roles } from '../roles.ts'
-import { conclude, type Found, type FoundNeed, select, weighEffects } from '../search.ts'
+import { conclude, type Found, type FoundNeed, notFound, select, weighEffects } from '../search.ts'
 
 const topics = ['units', 'scripts'] as const
 const mostPorts = 200
@@ -19,7 +21,7 @@ export async function findKeepalived({ location }: OwnKeepalived, whole: Boot): 
   const need: Need = { kind: 'keepalived', name: 'keepalived' }
   if (manager?.unit !== undefined) return { ...need, ...(await findService(manager.unit, boot)) }
   if (manager?.isContainer) return { ...need, ...(await findContainer(manager, boot)) }
-  if (!isExtra) return { ...need, ...(await findService('keepalived.service', boot)) }
+  if (!isExtra) return { ...need, ...(await findService(keepalivedUnit, boot)) }
   const starts = select(boot, 'program', 'keepalived').filter(({ value }) => value?.includes(path))
   const found: Found = weighEffects(starts, topics)
   const obstacle =
@@ -55,9 +57,7 @@ async function findService(name: string, boot: Boot): Promise<Found> {
   if (service !== undefined)
     return flawed ? conclude(service.path, flawed.obstacle, []) : { ...found, topics: [] }
   const isTransient: boolean = (await boot.files.list('/run/systemd/transient')).includes(name)
-  return isTransient
-    ? conclude(undefined, { reason: 'transient', name }, topics)
-    : { effect: 'not found', topics }
+  return isTransient ? conclude(undefined, { reason: 'transient', name }, topics) : notFound(topics)
 }
 
 /** Only root can read the restart policy of a container. */
@@ -107,9 +107,7 @@ export async function findServices({ targets, local, director }: Roles, boot: Bo
 
 /** The control groups of the sockets on each port, as /proc/PID/cgroup has them. */
 async function listOwners({ files: { probes, deadline } }: Boot): Promise<Map<string, Set<string>>> {
-  let answer = await probes.command('ss', ['-Hlntup', '--cgroup'], deadline)
-  // Older versions do not know --cgroup.
-  if (answer.ok && answer.value.exitCode !== 0) answer = await probes.command('ss', ['-Hlntup'], deadline)
+  const answer = await askSsWithGroups('-Hlntup', probes, deadline)
   const owners = new Map<string, Set<string>>()
   for (const line of answer.ok ? answer.value.stdout.split('\n').slice(0, 5_000) : []) {
     const [protocol = '', , , , local = ''] = line.trim().split(/\s+/, 5)
@@ -150,7 +148,7 @@ async function findByPort(
   )
   const found: Found[] = []
   for (const name of [...(await services.listNames()), ...scripts]) {
-    if (name === 'keepalived.service' || files.deadline.signal.aborted) continue
+    if (name === keepalivedUnit || files.deadline.signal.aborted) continue
     const paths: string[] = nameSettings(name).flatMap(each => (inEtc.includes(each) ? `/etc/${each}` : []))
     const settings = await configured.getOrInsertComputed(paths.join(), () =>
       readSettings(paths, files.probes),

@@ -1,3 +1,4 @@
+import { uniqueBy } from '../../../../core/lists.ts'
 import {
   type Assignment,
   findAssignment,
@@ -9,7 +10,15 @@ import { type Boot, ofKeepalived } from '../../../../probe/host/boot/boot.ts'
 import type { Effect } from '../../../../probe/host/boot/effect.ts'
 import { sysctlConf } from '../../../../probe/host/boot/sysctl.ts'
 import type { Roles } from '../roles.ts'
-import { conclude, doubtPlace, type Found, type FoundNeed, select, weighEffects } from '../search.ts'
+import {
+  conclude,
+  doubtPlace,
+  type Found,
+  type FoundNeed,
+  notFound,
+  select,
+  weighEffects,
+} from '../search.ts'
 import { listSettings, type Sysctl } from './needed-settings.ts'
 
 const topics = ['sysctl', 'scripts', 'units'] as const
@@ -30,7 +39,7 @@ export async function findSettings(roles: Roles, boot: Boot): Promise<FoundNeed[
       ? []
       : { kind: 'setting' as const, name: swapSeparators(setting.key), value: setting.value, ...found }
   })
-  return [...new Map(facts.map(each => [JSON.stringify(each), each])).values()]
+  return uniqueBy(facts, each => JSON.stringify(each))
 }
 
 /** keepalived loads ip_vs, and IPVS its schedulers. But nothing loads the helper for FTP. */
@@ -91,8 +100,7 @@ function findSetting(
   const whole = predict(setting, [...boot.assignments, ...boot.ofSysctlConf], running).find(fits)
   const isLinked: boolean = boot.assignments.some(({ place }) => place.includes('/99-sysctl.conf:'))
   if (whole && !isLinked) return conclude(whole.place, { reason: 'not read', name: sysctlConf }, topics)
-  if (bad.place === undefined)
-    return mention ? weighEffects([mention], topics) : { effect: 'not found', topics }
+  if (bad.place === undefined) return mention ? weighEffects([mention], topics) : notFound(topics)
   const obstacle = { reason: 'other value', name: bad.place, detail: bad.value } as const
   return { name: swapSeparators(bad.key), ...weaken(conclude(bad.place, obstacle, topics)) }
 }

@@ -1,4 +1,4 @@
-import type { PingRequest } from '../probe/net/ping.ts'
+import type { PingRequest } from './ping.ts'
 
 /** The request for one small packet. @param seconds how long to wait for its answer */
 export function singlePing(target: string, seconds = 1): PingRequest {
