@@ -3,7 +3,13 @@ import { findCluster } from '../../cluster/look/find-cluster.ts'
 import type { DirectorSource } from '../../cluster/site/file/directors.ts'
 import { readCluster, readSiteFile } from '../../cluster/site/file/read-cluster.ts'
 import type { Site } from '../../cluster/site/file/site.ts'
-import { acceptsSetup, findOwnPort, findSshUser, setupKey } from '../../cluster/site/file/ssh-login.ts'
+import {
+  acceptsSetup,
+  findOwnPort,
+  findSshUser,
+  setupFolder,
+  setupKey,
+} from '../../cluster/site/file/ssh-login.ts'
 import { type Checks, checkOf, wordsOf } from '../../cluster/site/options/call.ts'
 import { directorsOptions } from '../../cluster/site/options/directors-options.ts'
 import { Refusal } from '../../cluster/site/options/refusal.ts'
@@ -144,11 +150,31 @@ export async function askCluster(
   const asLogin: string[] = login === undefined ? [] : [`User=${login}`]
   const options = { ...defaultsOf(directorsOptions), site: path, ssh: true }
   const { site } = await readCluster(options, probes, deadline)
-  const { sources } = await findCluster({ ...options, 'ssh-option': asLogin }, { probes, deadline })
+  const ask = async (using: Probes): Promise<readonly DirectorSource[]> =>
+    (await findCluster({ ...options, 'ssh-option': asLogin }, { probes: using, deadline })).sources
+  let sources = await ask(probes)
+  // The restricted key only allows the options of the last setup, and only knows the host keys of that time.
+  if (countSilent(sources) > 0 && login === undefined && probes.runAsAdmin === undefined) {
+    const asAdmin = await ask(withoutRestrictedKey(probes))
+    if (countSilent(asAdmin) < countSilent(sources)) sources = asAdmin
+  }
   return {
     isIncomplete: sources.every(({ copy, description }) => (copy ?? description) === undefined),
     targets: listTargets(sources, site, new Map(checks.map(each => [each.name, each]))),
     files: sources.flatMap(({ description }) => description?.file ?? []),
+  }
+}
+
+function countSilent(sources: readonly DirectorSource[]): number {
+  return sources.filter(({ description }) => description === undefined).length
+}
+
+/** Hides the files of the setup, so that ssh uses the login of the administrator, as before the first setup. */
+function withoutRestrictedKey(probes: Probes): Probes {
+  return {
+    ...probes,
+    describeFile: async path =>
+      path.startsWith(`${setupFolder}/`) ? failure('missing', 'it is hidden') : probes.describeFile(path),
   }
 }
 
