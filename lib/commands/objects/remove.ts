@@ -4,7 +4,7 @@ import { type Finding, state } from '../../core/finding.ts'
 import { count } from '../../core/text.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import type { Probes } from '../../probe/probes.ts'
-import type { Format } from './files.ts'
+import { type Format, formats } from './files.ts'
 import type { ObjectsOptions } from './options.ts'
 import type { Publication } from './publish/publication.ts'
 import { inspect, publish } from './publish/publish.ts'
@@ -30,7 +30,11 @@ export async function removeFiles(
   // Services of the user may need the commands. They then stay.
   const shared = await publish({ ...publication, removesShared: true }, deadline, { verify })
   const removed: string[] = [...own.removed, ...shared.removed]
+  const kept: string[] = shared.refused.flatMap(({ details }) => [
+    `kept: lvs-commands${formats[format].extension}. Remove this file when these errors allow it:`,
+    ...details,
+  ])
   return state('OK', `${count(removed.length, 'file')} of ${cluster} removed from ${folder}`, {
-    details: removed.map(path => `removed: ${path}`),
+    details: [...removed.map(path => `removed: ${path}`), ...kept],
   })
 }

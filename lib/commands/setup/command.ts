@@ -14,7 +14,7 @@ import { type SetupOptions, setupHelp, setupOptions } from './options.ts'
 import { type Plan, planSetup } from './plan.ts'
 import { prove } from './proof/prove.ts'
 import { planNewKey } from './replace-key.ts'
-import { type Program, Session } from './session.ts'
+import { type Program, Session, type Step } from './session.ts'
 import { findSiteFile, refuseOtherDirectors, type SiteFile } from './site.ts'
 import { openTerminal, type Terminal } from './terminal.ts'
 import { planSetupUndo } from './undo.ts'
@@ -67,11 +67,12 @@ async function converse(session: Session, options: SetupOptions): Promise<ExitCo
   if (!options.yes) await confirm(terminal)
   await plan.begin()
   terminal.print('')
-  const failures: unknown[] = await runSteps(session, plan)
+  const { failures, done } = await runSteps(session, plan)
   terminal.print('')
   if (failures.length > 0) {
     for (const line of session.notes) terminal.print(`Note: ${line}`)
     for (const each of failures) printFailure(terminal, each)
+    for (const step of plan.steps) if (step.left && !done.has(step)) terminal.print(`Left: ${step.left}`)
     terminal.print(
       `The ${work} is incomplete: ${count(failures.length, 'step has', 'steps have')} failed. Run this command again, and it continues.`,
     )
@@ -100,20 +101,26 @@ async function confirm(terminal: Terminal): Promise<void> {
   )
 }
 
-/** Returns the errors of the steps that have failed. */
-async function runSteps(session: Session, { steps }: Plan): Promise<unknown[]> {
+/** Returns the errors of the steps that have failed, and the steps that have succeeded. */
+async function runSteps(
+  session: Session,
+  { steps }: Plan,
+): Promise<{ failures: unknown[]; done: Set<Step> }> {
   const failures: unknown[] = []
-  for (const [at, { title, run, mayFail }] of steps.entries()) {
-    session.terminal.print(`${`[${at + 1}/${steps.length}]`.padEnd(5)} ${title}`)
+  const done = new Set<Step>()
+  for (const [at, step] of steps.entries()) {
+    if (step.needs?.some(each => !done.has(each))) continue
+    session.terminal.print(`${`[${at + 1}/${steps.length}]`.padEnd(5)} ${step.title}`)
     try {
-      await run()
+      await step.run()
+      done.add(step)
     } catch (error) {
       session.report('This step has failed.')
       failures.push(error)
-      if (!mayFail || session.signal.aborted) break
+      if (!step.mayFail || session.signal.aborted) break
     }
   }
-  return failures
+  return { failures, done }
 }
 
 /** It runs as the user of the monitoring system, so it shows what that will see. */

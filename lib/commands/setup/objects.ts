@@ -1,5 +1,6 @@
 /** The steps that concern Nagios or Icinga 2. */
 
+import { Refusal } from '../../cluster/site/options/refusal.ts'
 import { fix, type Hint, look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { formats } from '../objects/files.ts'
@@ -32,27 +33,50 @@ systemctl -q is-active ${unit} || run systemctl start ${unit}`,
   }
 }
 
-/** @param monitoring undefined if somebody has removed it */
+/**
+ * The objects stay if the monitoring system rejects its configuration without them. The reload is a step of its own,
+ * because it also reports a configuration that was invalid before.
+ * @param monitoring undefined if somebody has removed it
+ */
 export function planObjectsUndo(
   session: Session,
-  { format, folder }: Start,
+  start: Start,
   monitoring: Monitoring | undefined,
   cluster: string,
-): Step {
-  return {
-    title: `Remove the objects from ${folder}${monitoring === undefined ? '' : `, and reload ${monitoring.title}`}`,
+): Step[] {
+  const { format, folder } = start
+  const removal: Step = {
+    title: `Remove the objects from ${folder}`,
+    mayFail: true,
+    left: `the objects in ${locateFile(start, cluster)}. Their checks send alarms for each host without an agent.`,
     async run() {
       await session.runHere(`[ ! -e ${icingaListener} ] || run rm ${icingaListener}`)
       if ((await session.runHere(`ls -d ${quoteWord(folder)} 2>/dev/null || true`)) === '') return
       await session.runCommand(['objects', format, '--remove', '--cluster', cluster, '-o', folder])
-      if (!monitoring?.isRunning) return
-      const script = `${renderVerification(monitoring)}\nrun systemctl reload ${monitoring.unit}`
-      await session.runHere(script, adviseReload(monitoring))
     },
   }
+  if (monitoring === undefined) return [removal]
+  const { title, unit, verify, isRunning } = monitoring
+  const reload: Step = {
+    title: `Verify the configuration of ${title}${isRunning ? ', and reload it' : ''}`,
+    mayFail: true,
+    left: `the old configuration in the running ${title}`,
+    async run() {
+      const isValid: boolean = (await session.runHere(`${verify} >/dev/null 2>&1 || echo invalid`)) === ''
+      if (isValid && isRunning)
+        await session.runHere(`run systemctl reload ${unit}`, adviseReload(monitoring))
+      if (isValid) return
+      const effect: string =
+        isRunning && format === 'nagios' ? 'stops at its next reload' : 'cannot start again'
+      const problem = `the configuration of ${title} is invalid, so it ${effect}`
+      if (isRunning) throw new Refusal(problem, [fix('Correct the errors that this shows', `sudo ${verify}`)])
+      session.notes.push(`${problem}. See: sudo ${verify}`)
+    },
+  }
+  return [removal, reload]
 }
 
-function locateFile({ format, folder }: Monitoring, name: string): string {
+function locateFile({ format, folder }: Pick<Monitoring, 'format' | 'folder'>, name: string): string {
   return `${folder}/lvs-${name}${formats[format].extension}`
 }
 

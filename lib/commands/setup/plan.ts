@@ -98,7 +98,7 @@ export async function planSetup(
       const { format, folder } = monitoring
       const start: Start = { hadObjects, hadAgents, ...earlier, format, folder, opensDoor }
       const isSettled: boolean = options['no-serve'] || (serve.length === 0 && monitoring.canUseServe)
-      await session.runHere(`mkdir -p ${recordFolder}
+      await session.runHere(`mkdir -p ${recordFolder}; rm -f ${locateRecords(site.cluster).undone}
 write ${locateRecords(site.cluster).start} ${quoteWord(JSON.stringify(start, Object.keys(start).sort()))} 2>/dev/null
 ${isSettled ? `: >>${sharedRecords.serveSettled}` : ''}`)
     },

@@ -26,11 +26,18 @@ export interface Records {
   readonly reload: string
   /** A copy of the site file, if the setup has written it. */
   readonly site: string
+  /** The addresses of the hosts that an incomplete undo has finished, one a line. */
+  readonly undone: string
 }
 
 export function locateRecords(cluster: string): Records {
   const path = `${recordFolder}/${cluster}`
-  return { start: `${path}${startEnding}`, reload: `${path}.reload`, site: `${path}.site` }
+  return {
+    start: `${path}${startEnding}`,
+    reload: `${path}.reload`,
+    site: `${path}.site`,
+    undone: `${path}.undone`,
+  }
 }
 
 export function hasOtherCluster(cluster: string): boolean {

@@ -94,9 +94,11 @@ export function planServeUndo(session: Session, cluster: string): Step[] {
   if (!isMade || hasOtherCluster(cluster)) return []
   const script = `${disableServe}
 if [ -e ${sharedRecords.authority} ]; then
-  if [ -e /etc/icinga2/features-enabled/api.conf ]; then echo 'The CA stays, because the API of Icinga 2 uses it.'
+  if grep -Rqs --exclude-dir=features-available '^[[:space:]]*object ApiListener' /etc/icinga2; then
+    echo 'The CA stays, because the API of Icinga 2 uses it.'
   else run rm -rf ${authority} ${certificates}; fi
-fi`
+fi
+rm -f ${Object.values(sharedRecords).join(' ')}`
   const details: string[] = existsSync(sharedRecords.authority)
     ? ['Remove the CA that the setup has made for Icinga 2.']
     : []
@@ -104,6 +106,8 @@ fi`
     {
       title: 'Disable the service lvs-checks serve',
       details,
+      mayFail: true,
+      left: 'the service lvs-checks serve on this host',
       run: async () => session.report(await session.runHere(script)),
     },
   ]

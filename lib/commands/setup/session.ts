@@ -1,7 +1,7 @@
 import type { Context, Loaders } from '../../cluster/agent/run-check.ts'
 import { siteFolder } from '../../cluster/site/file/site-folder.ts'
 import { Refusal } from '../../cluster/site/options/refusal.ts'
-import { fix, type Hint } from '../../core/action.ts'
+import type { Hint } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { failure, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
@@ -28,6 +28,10 @@ export interface Step {
   readonly details?: readonly string[]
   /** The next steps do not need this one. */
   readonly mayFail?: boolean
+  /** It is skipped unless all these steps have succeeded. */
+  readonly needs?: readonly Step[]
+  /** For an undo: what is left if this step fails or is skipped. */
+  readonly left?: string
   /** @throws Refusal */
   run(): Promise<void>
 }
@@ -128,11 +132,9 @@ export class Session implements Disposable {
   async runCommand(words: readonly string[]): Promise<void> {
     const line = `umask 022; exec ${quoteWords([...ownWords, ...words])}`
     const { exitCode, stdout, stderr } = await this.runAsRoot(thisMachine, { line })
-    this.report(...`${stdout}${stderr}`.split('\n'))
-    if (exitCode === 0) return
-    throw new Refusal(`lvs-checks ${words[0]} has failed: read its message above`, [
-      fix('To try it alone', `sudo lvs-checks ${quoteWords(words)}`),
-    ])
+    const lines: string[] = `${stdout}${stderr}`.trimEnd().split('\n')
+    if (exitCode === 0) return this.report(...lines)
+    throw new Refusal(`this command has failed: sudo lvs-checks ${quoteWords(words)}`, undefined, lines)
   }
 
   /**

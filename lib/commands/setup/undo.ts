@@ -1,8 +1,10 @@
+import { existsSync } from 'node:fs'
 import { locateHostKeys, setupFolder } from '../../cluster/site/file/ssh-login.ts'
 import { Refusal } from '../../cluster/site/options/refusal.ts'
 import { fix } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { joinWords, withVerb } from '../../core/text.ts'
+import { readText } from '../objects/publish/survey.ts'
 import { ownKeyFunctions, renderKeyRemoval } from '../ssh/own-keys.ts'
 import { locateHostList, planUndo, readHostList } from '../ssh/plan-undo.ts'
 import type { UndoneHost } from '../ssh/script.ts'
@@ -27,7 +29,8 @@ import type { Session, Step } from './session.ts'
 import { matchDirectors, planSiteUndo, type SiteFile } from './site.ts'
 
 /**
- * The objects go first, so that nobody gets an alarm. The site file goes last, so that a later run can continue.
+ * The objects go first, so that nobody gets an alarm. No failure on this host keeps the agents from being removed.
+ * The site file and the records only go after all other steps, so that a later run can continue.
  * No director is asked: the setup has listed its hosts.
  * @throws Refusal
  */
@@ -51,14 +54,14 @@ export async function planSetupUndo(
     ...(keepsAgents ? ['the agents'] : []),
   ]
   const advice = `The undo has kept ${joinWords(kept)}, because of a setup by hand. To remove them, see: lvs-checks docs agents`
+  const steps: Step[] = [
+    ...(start.hadObjects ? [] : planObjectsUndo(session, start, monitoring, cluster)),
+    ...planServeUndo(session, cluster),
+    ...(keepsAgents ? [] : await planAgentsUndo(session, options, file, directors)),
+  ]
   return {
     title: `undo the setup of ${cluster}`,
-    steps: [
-      ...(start.hadObjects ? [] : [planObjectsUndo(session, start, monitoring, cluster)]),
-      ...planServeUndo(session, cluster),
-      ...(keepsAgents ? [] : await planAgentsUndo(session, options, file, directors)),
-      await planOwnFiles(session, file, keepsAgents),
-    ],
+    steps: [...steps, { ...(await planOwnFiles(session, file, keepsAgents)), needs: steps }],
     begin: async () => void (await session.runHere('true')),
     listAdvice: () => (kept.length === 0 ? [] : [advice]),
   }
@@ -68,7 +71,7 @@ export async function planSetupUndo(
 async function planAgentsUndo(
   session: Session,
   options: SetupOptions,
-  { path, site }: SiteFile,
+  { path, site, cluster }: SiteFile,
   directors: readonly NamedDirector[],
 ): Promise<Step[]> {
   const matched = site && matchDirectors(site, directors)
@@ -79,9 +82,14 @@ async function planAgentsUndo(
     machine: director.machine,
   }))
   const listed: string[] = (await readHostList(path, session.program.probes)) ?? []
+  const { undone } = locateRecords(cluster)
+  const finished: string[] = readText(undone).split('\n')
+  // ssh-setup may have set up a finished host again.
+  const isOpen = (address: string): boolean =>
+    !finished.includes(address) || existsSync(locateHostKeys(address))
   const others = await listServers(
     session,
-    listed.filter(address => !own.some(each => each.address === address)),
+    listed.filter(address => isOpen(address) && !own.some(each => each.address === address)),
     directors,
   )
   const titles: string[] = others.map(({ title }) => title)
@@ -89,7 +97,7 @@ async function planAgentsUndo(
     throw new Refusal(`${withVerb(titles, 'has', 'have')} an agent too`, [
       fix('Use --real-servers, so that the undo may log in there'),
     ])
-  const all: ListedServer[] = [...own, ...others]
+  const all: ListedServer[] = [...own.filter(({ address }) => isOpen(address)), ...others]
   const { hosts } = await session.ask(
     address => findDirector(directors, address)?.machine,
     ({ probes, deadline }) =>
@@ -101,39 +109,33 @@ async function planAgentsUndo(
       ),
   )
   const runWithKeys = (script: string): Promise<string> => session.runHere(`${ownKeyFunctions}\n${script}`)
-  const undone = new Set<ListedServer>()
-  const planHost = (host: ListedServer): Step => {
-    const { neededBy }: Partial<UndoneHost> = hosts.find(({ address }) => address === host.address) ?? {}
+  const planHost = ({ address, title, machine }: ListedServer): Step => {
+    const { neededBy }: Partial<UndoneHost> = hosts.find(each => each.address === address) ?? {}
+    const forget = `rm -f ${quoteWord(locateHostKeys(address))}; echo ${quoteWord(address)} >>${undone}`
     return {
       title:
         neededBy === undefined
-          ? `Remove the agent from ${host.title}, with the packages that the setup has installed there`
-          : `Leave ${host.title} as it is, because ${neededBy.site} needs it`,
+          ? `Remove the agent from ${title}, with the packages that the setup has installed there`
+          : `Leave ${title} as it is, because ${neededBy.site} needs it`,
       mayFail: true,
+      left: `the agent on ${title}, which may still have the key and the privileged helper. If that host is gone for good, run: sudo sh -c ${quoteWord(forget)}`,
       async run() {
         // If the setup has ended before this host, its key belongs to another cluster.
-        const keys: string = listed.includes(host.address) ? await runWithKeys('list_our_keys') : ''
-        if (neededBy === undefined) await undoAgent(session, host.machine, keys)
-        if (neededBy?.address !== host.address)
-          await runWithKeys(
-            `rm -f ${quoteWord(locateHostKeys(host.address))}; settle_host ${quoteWord(host.address)}`,
-          )
-        undone.add(host)
+        const keys: string = listed.includes(address) ? await runWithKeys('list_our_keys') : ''
+        if (neededBy === undefined) await undoAgent(session, machine, keys)
+        if (neededBy?.address !== address) await runWithKeys(`${forget}; settle_host ${quoteWord(address)}`)
       },
     }
   }
+  const steps: Step[] = all.map(planHost)
   const removeKey: Step = {
     title: 'Remove the key from this host, unless another cluster needs it',
-    async run() {
-      if (undone.size < all.length)
-        throw new Refusal('the key and the site file stay, because a host still has its agent', [
-          fix(`If that host is gone, remove it from ${path} and ${locateHostList(path)}`),
-          fix(`Then remove its file in ${setupFolder}`),
-        ])
-      session.report(...(await runWithKeys(renderKeyRemoval(locateHostList(path)))).split('\n'))
-    },
+    needs: steps,
+    left: `the key in ${setupFolder}`,
+    run: async () =>
+      session.report(...(await runWithKeys(renderKeyRemoval(locateHostList(path)))).split('\n')),
   }
-  return [...all.map(planHost), removeKey]
+  return [...steps, removeKey]
 }
 
 async function planOwnFiles(session: Session, file: SiteFile, keepsSite: boolean): Promise<Step> {
@@ -146,6 +148,7 @@ rmdir ${recordFolder} 2>/dev/null || true`
   return {
     title: 'Remove the records of the setup',
     details: [...(site === undefined ? [] : [site.title]), 'The history in /var/cache/lvs-checks stays.'],
+    left: `${file.path} and the records in ${recordFolder}, which the next run needs`,
     run: async () => void (await session.runHere(script)),
   }
 }

@@ -131,15 +131,15 @@ ${leftovers}
   ! printf '%s\n' "$keys" | grep -q "$other" || finish "The user $user and its permissions stay, because another key logs in to it."
   [ -n "$origin" ] || finish 'This host has nothing of the setup.'
 
+  if has_user; then uid=$(id -u "$user"); else find_deleted_user; fi
+  if [ "$origin" != foreign ] || grep -qx door $record/changes; then
+    [ ! -e "${doorSettings}/$user" ] || close_door
+  fi
   step="read $record/changes"
   tac $record/changes >$record/reversed
   while read -r kind value path <&3; do restore "$kind" "$value" "$path"; done 3<$record/reversed
   if [ -e $record/sudoers ]; then run cp -p $record/sudoers $sudoers
   elif [ -e $sudoers ]; then run rm $sudoers; fi
-  if has_user; then uid=$(id -u "$user"); else find_deleted_user; fi
-  if [ "$origin" != foreign ] || grep -qx door $record/changes; then
-    [ ! -e "${doorSettings}/$user" ] || close_door
-  fi
   if [ "$origin" = foreign ]; then ! has_user || remove_caches
   elif has_user; then close_files "$@"; remove_user
   else remove_deleted_user; fi

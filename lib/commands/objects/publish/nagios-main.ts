@@ -69,7 +69,7 @@ function listConfig(top: string): { readonly files: string[]; readonly folders: 
   return { files, folders }
 }
 
-function realPath(path: string): string {
+export function realPath(path: string): string {
   try {
     return realpathSync(path)
   } catch {

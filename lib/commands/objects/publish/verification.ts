@@ -32,6 +32,15 @@ export function swapOf({ changes, removals }: Survey): FileSwap {
   }
 }
 
+/** The refusal for `--remove`. @param errors those of the monitoring system */
+export function refuseRemoval(system: string, errors: readonly string[]): Refusal {
+  return new Refusal(
+    `${system} rejects its configuration without the generated files`,
+    [fix('Correct these errors. Remove or change your own objects that refer to the generated ones')],
+    errors,
+  )
+}
+
 export function isInstalled(program: string): boolean {
   return findProgram(program) !== undefined
 }

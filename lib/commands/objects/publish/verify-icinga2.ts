@@ -27,6 +27,7 @@ import {
   findId,
   isInstalled,
   linesFrom,
+  refuseRemoval,
   swapOf,
 } from './verification.ts'
 
@@ -66,8 +67,11 @@ export async function verifyIcinga2(candidate: Candidate): Promise<Verification>
   ]
   const { exitCode, stdout, stderr } = await ask(program, argv, deadline)
   const report = `${stdout}\n${stderr}`.replaceAll(to, from)
-  if (exitCode !== 0)
-    throw new Refusal('Icinga 2 rejects the new files', undefined, linesFrom(report, /\bcritical\//))
+  if (exitCode !== 0) {
+    const errors = linesFrom(report, /\bcritical\//)
+    if (publication.files.length === 0) throw refuseRemoval('Icinga 2', errors)
+    throw new Refusal('Icinga 2 rejects the new files', undefined, errors)
+  }
   const paths = [...swap.replaced.keys()]
   const warnings = report
     .split('\n')

@@ -1,15 +1,24 @@
 import { chmodSync, existsSync, realpathSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { Refusal } from '../../../cluster/site/options/refusal.ts'
-import { fix, type Hint } from '../../../core/action.ts'
+import { fix, type Hint, orElse } from '../../../core/action.ts'
 import { listSystems, systems } from '../../../core/systems.ts'
 import { readFile } from '../../../probe/files/file.ts'
 import { findFamily } from '../../../probe/this-host.ts'
-import { listIncluded, readVariable, swapFiles } from './nagios-main.ts'
+import { listIncluded, readVariable, realPath, swapFiles } from './nagios-main.ts'
 import type { Publication, Verification } from './publication.ts'
 import { readText } from './survey.ts'
 import { makeScratch, nameFinalPaths } from './temporary-files.ts'
-import { ask, type Candidate, commandLine, findId, isInstalled, linesFrom, swapOf } from './verification.ts'
+import {
+  ask,
+  type Candidate,
+  commandLine,
+  findId,
+  isInstalled,
+  linesFrom,
+  refuseRemoval,
+  swapOf,
+} from './verification.ts'
 
 const programs = listSystems().map(({ nagios }) => nagios.program)
 const mains = [...listSystems().map(({ nagios }) => nagios.main), '/usr/local/nagios/etc/nagios.cfg']
@@ -33,6 +42,17 @@ export async function verifyNagios(candidate: Candidate): Promise<Verification> 
   const swapped = swapFiles(text, resolve(main), swapOf(survey))
   if (swapped === undefined)
     return { ...unverified(`${main} does not include ${folder}`), hint: adviseInclude(main, folder) }
+  const isRemoval: boolean = publication.files.length === 0
+  // The copy lacks these lines, but Nagios would miss their files.
+  const named = [...text.matchAll(/^\s*cfg_file\s*=(.*)$/gm)].filter(([, path = '']) =>
+    swapOf(survey).removed.has(realPath(resolve(dirname(main), path.trim()))),
+  )
+  if (isRemoval && named.length > 0)
+    throw new Refusal(
+      `${main} names a generated file`,
+      [fix('Remove this line')],
+      named.map(([line]) => line.trim()),
+    )
 
   const group = await findId('group', readVariable(text, 'nagios_group'), deadline)
   const copy = join(makeScratch(folder, group), 'nagios.cfg')
@@ -45,10 +65,21 @@ export async function verifyNagios(candidate: Candidate): Promise<Verification> 
   const [report = ''] = after.stdout.replaceAll(copy, main).split('***>', 1)
   if (after.exitCode !== 0) {
     const errors = linesFrom(report, /^\s*(?:Error|Warning: Duplicate)/)
-    if (before.exitCode === 0) throw new Refusal('Nagios rejects the new files', undefined, errors)
-    if (lacksPermission(after.stdout)) return unverified('Nagios can only verify as root or as its own user')
-    throw new Refusal('Nagios rejects the new files, and the current ones too', undefined, errors)
+    const wasValid: boolean = before.exitCode === 0
+    if (!wasValid && lacksPermission(after.stdout))
+      return unverified('Nagios can only verify as root or as its own user')
+    if (isRemoval)
+      throw report.includes('There are no services defined')
+        ? refuseEmpty(report, text, main, candidate)
+        : refuseRemoval('Nagios', errors)
+    throw new Refusal(
+      `Nagios rejects the new files${wasValid ? '' : ', and the current ones too'}`,
+      undefined,
+      errors,
+    )
   }
+  // Nagios starts despite warnings, and a removal adds no duplicate.
+  if (isRemoval) return { kind: 'verified', command }
   const current = new Set(warningsIn(before.stdout))
   const added = warningsIn(nameFinalPaths(report)).filter(line => !current.has(line))
   if (added.length === 0)
@@ -66,6 +97,24 @@ export async function verifyNagios(candidate: Candidate): Promise<Verification> 
     ],
     linesFrom(added.join('\n')),
   )
+}
+
+/** Nagios does not start without a service. Its packages have a sample file with the services of this host. */
+function refuseEmpty(report: string, text: string, main: string, { survey, folder }: Candidate): Refusal {
+  const sample: string = resolve(dirname(main), 'objects/localhost.cfg')
+  // Another host might have the same name, and the sample needs the templates beside it.
+  const fits: boolean =
+    existsSync(sample) &&
+    report.includes('There are no hosts defined') &&
+    /^cfg_file=.*templates\.cfg/m.test(text)
+  const files = new Set([...swapOf(survey).removed, join(folder, 'lvs-commands.cfg')])
+  return new Refusal('Nagios would have no service left, and cannot run without one', [
+    fix(
+      'Add another service to Nagios',
+      fits ? commandLine('sed', '-i', `$a cfg_file=${sample}`, main) : undefined,
+    ),
+    orElse(fix('Stop and disable Nagios, and then remove the files', commandLine('rm', ...files))),
+  ])
 }
 
 /** Nagios keeps the memory of the services that notify. Only its sample file turns that on. */

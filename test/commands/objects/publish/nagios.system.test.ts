@@ -1,6 +1,11 @@
-import { appendFileSync, mkdirSync, renameSync, symlinkSync, writeFileSync } from 'node:fs'
+import { appendFileSync, mkdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { objectsOptions } from '../../../../lib/commands/objects/options.ts'
+import { removeFiles } from '../../../../lib/commands/objects/remove.ts'
+import { defaultsOf } from '../../../../lib/runtime/cli/parse.ts'
+import { world } from '../../../../lib/runtime/real-probes.ts'
+import { within } from '../../../support/deadline.ts'
 import { need } from '../../../support/need.ts'
 import {
   contentOf,
@@ -96,6 +101,35 @@ need('nagios4', 'root')('Nagios verifies the new files', () => {
     expect(report.refused).toHaveLength(1)
     expect(Object.keys(contentOf(live.folder))).toEqual(['hosts.cfg', 'services.cfg'])
     expect(await run(nagiosFilesOf(live, {}))).toMatchObject({ removed: ['hosts.cfg', 'services.cfg'] })
+    expect(live.verify().exitCode).toBe(0)
+  })
+
+  test('a removal names the object or the line that needs the files', async () => {
+    using live = makeNagios()
+    await run(nagiosFilesOf(live, { 'web.cfg': good }))
+    const remove = () => run(nagiosFilesOf(live, {}))
+    live.write('conf.d/own.cfg', service('mine', 'director1'))
+    const [refusal] = (await remove()).refused
+    expect(refusal?.message).toBe('Nagios rejects its configuration without the generated files')
+    expect(refusal?.details.join('\n')).toContain('own.cfg')
+
+    live.write('conf.d/own.cfg', '')
+    const main: string = readFileSync(live.main, 'utf8')
+    writeFileSync(live.main, main.replace('cfg_dir=conf.d', 'cfg_file=conf.d/web.cfg'))
+    expect((await remove()).refused[0]?.details).toEqual(['cfg_file=conf.d/web.cfg'])
+    writeFileSync(live.main, main)
+    expect(await remove()).toMatchObject({ removed: ['web.cfg'] })
+  })
+
+  test('--remove reports that it keeps the commands for a service of the user', async () => {
+    using live = makeNagios()
+    const text: string = 'define command {\n  command_name ours\n  command_line /bin/true\n}\n'
+    const files = [{ path: 'lvs-commands.cfg', text, isShared: true }]
+    await run({ ...nagiosFilesOf(live, {}), files })
+    live.write('conf.d/own.cfg', service('mine', 'base', { check_command: 'ours' }))
+    const options = { ...defaultsOf(objectsOptions), out: live.folder, main: live.main, cluster: 'web' }
+    const { details } = await within(25, deadline => removeFiles('nagios', options, world, deadline))
+    expect(details?.join('\n')).toMatch(/^kept: lvs-commands.cfg.*'ours'/s)
     expect(live.verify().exitCode).toBe(0)
   })
 
