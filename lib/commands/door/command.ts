@@ -10,7 +10,7 @@ import {
   readerUser,
 } from '../../core/door.ts'
 import { renderLine } from '../../core/render.ts'
-import { quoteWord } from '../../core/shell-word.ts'
+import { quoteWords } from '../../core/shell-word.ts'
 import { exitCodes } from '../../core/state.ts'
 import { clean, quote } from '../../core/text.ts'
 import { type Deadline, remaining, withinSeconds } from '../../probe/deadline.ts'
@@ -48,7 +48,7 @@ class Changes {
   }
 
   async run(program: string, ...argv: readonly string[]): Promise<void> {
-    this.lines.push(`+ ${[program, ...argv].map(quoteWord).join(' ')}`)
+    this.lines.push(`+ ${quoteWords([program, ...argv])}`)
     const run = await this.probes.command(program, argv, this.deadline)
     const output = run.ok ? readOutput(program, run.value) : run
     if (!output.ok) throw new RangeError(output.text)
@@ -76,7 +76,7 @@ class Changes {
 /** `lvs-checks door`: opens or closes the door for one user. A second run changes nothing. */
 export async function runDoor(words: readonly string[], signal: Signal, probes: Probes): Promise<Result> {
   if (asksFor(doorOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: doorHelp() }
-  const deadline = startDeadline(seconds, signal)
+  using deadline = startDeadline(seconds, signal)
   const changes = new Changes(probes, deadline)
   const end = (state: 'OK' | 'UNKNOWN', text: string): Result => ({
     exitCode: exitCodes[state],
@@ -103,8 +103,6 @@ export async function runDoor(words: readonly string[], signal: Signal, probes: 
   } catch (error) {
     if (error instanceof RangeError) return end('UNKNOWN', error.message)
     throw error
-  } finally {
-    deadline.stop()
   }
 }
 

@@ -10,7 +10,7 @@ import { type Result, reportUnknown } from '../../runtime/run.ts'
 import { ordersOfWork } from './order-of-work.ts'
 import { type Pages, readPages } from './pages.ts'
 import { parseRemedy } from './remedy.ts'
-import { renderOrder, renderRemedy, stateOf } from './render.ts'
+import { indent, renderOrder, renderRemedy, stateOf } from './render.ts'
 
 /**
  * `lvs-checks explain`: lists the checks, lists the rules of a check, explains a rule, or shows where to look at a
@@ -73,10 +73,8 @@ function listChecks(checks: readonly Check[]): string {
 
 function listRules({ name, summary, rules }: Check): string {
   const lines = [`${name}: the problems that it reports`, '', ...wrap(`${summary}.`, 79)]
-  for (const [id, rule] of Object.entries(rules)) {
-    const when = wrap(rule.when, 73).map(line => `      ${line}`)
-    lines.push('', `  ${id} (${stateOf(rule)})`, ...when)
-  }
+  for (const [id, rule] of Object.entries(rules))
+    lines.push('', `  ${id} (${stateOf(rule)})`, ...indent(rule.when, 6))
   return `${lines.join('\n')}\n`
 }
 

@@ -11,8 +11,8 @@ const legend = 'Run the commands as root. Replace the words in capitals.'
 export const aboutAdvice = 'Advice does not change the state, unless you use --strict.'
 
 export function renderRemedy(check: string, id: string, rule: Rule, remedy: Remedy): string {
-  const lines = [`${id} of ${check}: ${stateOf(rule)}`, '', 'When', ...indent(rule.when, 2)]
-  for (const each of describeCases(rule)) lines.push(...indent(each, 2))
+  const lines = [`${id} of ${check}: ${stateOf(rule)}`, '', 'When']
+  for (const each of [rule.when, ...describeCases(rule)]) lines.push(...indent(each, 2))
   if (rule.silence !== undefined) lines.push(...indent(rule.silence, 2))
   if (rule.state === 'advice') lines.push(...indent(aboutAdvice, 2))
   lines.push('', 'What it means', ...indent(remedy.means, 2))
@@ -55,6 +55,6 @@ function renderStep({ run, text }: Step, margin: string): string[] {
   return [margin + run, ...indent(text, margin.length + 4)]
 }
 
-function indent(text: string, columns: number): string[] {
+export function indent(text: string, columns: number): string[] {
   return wrap(text, width - columns).map(line => ' '.repeat(columns) + line)
 }

@@ -1,5 +1,5 @@
-import { accessSync, constants, realpathSync, type Stats, statSync } from 'node:fs'
-import { listParents } from '../../probe/files/folder.ts'
+import { accessSync, type Stats, statSync } from 'node:fs'
+import { findRealPath, listParents } from '../../probe/files/folder.ts'
 import type { Use } from './record.ts'
 
 /** What a user needs to use a file or folder: nothing to see it, if the folders above it are open. */
@@ -16,15 +16,15 @@ export interface Barrier {
   readonly isWritableByGroup?: boolean
 }
 
-/** The bits of each letter, for all users. */
-const bits = { r: 0o444, x: 0o111, rx: 0o555 } as const
+/** The bits of each permission, as in a digit of a mode and for access(2). */
+const bits = { '': 0, r: 4, x: 1, rx: 5 } as const
 
 /**
  * What could keep a user from a file: the file itself and the folders above it. Root looks at them before it becomes the
  * user, who may not see them.
  */
 export function listBarriers(path: string, use: Use): readonly Barrier[] {
-  const real = realpathOf(path)
+  const real = findRealPath(path)
   const permission = needed[use]
   const own = permission === '' ? [] : [describe(real, permission)]
   const folders = new Set([...listParents(path), ...listParents(real)])
@@ -34,33 +34,22 @@ export function listBarriers(path: string, use: Use): readonly Barrier[] {
 /** Open for everybody: no barrier for anyone. */
 function describe(path: string, lacks: Barrier['lacks']): Barrier | undefined {
   const about = statOf(path)
-  if (about === undefined || isOpen(about.mode & 0o7, lacks)) return undefined
-  const isOpenToGroup = isOpen((about.mode >> 3) & 0o7, lacks)
+  if (about === undefined || isOpen(about.mode, lacks)) return undefined
+  const isOpenToGroup = isOpen(about.mode >> 3, lacks)
   return { path, lacks, gid: about.gid, isOpenToGroup, isWritableByGroup: (about.mode & 0o020) !== 0 }
 }
 
 function isOpen(mode: number, lacks: Barrier['lacks']): boolean {
-  const needed = bits[lacks] & 0o7
-  return (mode & needed) === needed
+  return (mode & bits[lacks]) === bits[lacks]
 }
 
 /** Whether this process has a permission, whoever grants it: the mode, a group or an access list. */
 export function hasAccess(path: string, permission: Barrier['lacks'] | ''): boolean {
-  const mode =
-    (permission.includes('r') ? constants.R_OK : 0) | (permission.includes('x') ? constants.X_OK : 0)
   try {
-    accessSync(path, mode)
+    accessSync(path, bits[permission])
     return true
   } catch {
     return false
-  }
-}
-
-function realpathOf(path: string): string {
-  try {
-    return realpathSync(path)
-  } catch {
-    return path
   }
 }
 

@@ -37,12 +37,8 @@ export async function runPermissions(
   const parsed = parseOptions(permissionsOptions, words.slice(0, starts[0]))
   if (!parsed.ok) return refuse(parsed.problem)
   const calls: string[][] = starts.map((start, at) => words.slice(start, starts[at + 1]))
-  const deadline = startDeadline(seconds, signal)
-  try {
-    return await testHost(parsed.values, calls, checks, probes, deadline)
-  } finally {
-    deadline.stop()
-  }
+  using deadline = startDeadline(seconds, signal)
+  return await testHost(parsed.values, calls, checks, probes, deadline)
 }
 
 /**

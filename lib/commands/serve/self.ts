@@ -2,7 +2,7 @@ import { type StdioOptions, spawn } from 'node:child_process'
 import { isSea } from 'node:sea'
 import { setFlagsFromString } from 'node:v8'
 import { Worker } from 'node:worker_threads'
-import { quoteWord } from '../../core/shell-word.ts'
+import { quoteWords } from '../../core/shell-word.ts'
 import type { StartThread } from './runner/threads.ts'
 
 /** The words that run this program: the executable, or Node with the source. */
@@ -56,7 +56,7 @@ export function runAfterDeath(
   ...inherited: Exclude<StdioOptions, string>
 ): () => void {
   const shell = spawn('/bin/sh', ['-c', 'read -r _; eval "exec $AFTER_DEATH"'], {
-    env: { ...process.env, AFTER_DEATH: words.map(quoteWord).join(' ') },
+    env: { ...process.env, AFTER_DEATH: quoteWords(words) },
     stdio: ['pipe', 'ignore', 'inherit', ...inherited],
     detached: true,
   })

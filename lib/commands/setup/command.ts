@@ -5,11 +5,10 @@ import { count } from '../../core/text.ts'
 import { locateProgram } from '../../probe/programs/command.ts'
 import { asksFor, parseOptions } from '../../runtime/cli/parse.ts'
 import type { Result } from '../../runtime/run.ts'
-import { ownWords } from '../serve/self.ts'
-import { quoteWords } from '../ssh/script.ts'
 import { nameWork } from '../ssh/setup.ts'
 import { readDirectors } from './directors.ts'
 import { thisMachine } from './machines.ts'
+import { renderCallAs } from './monitoring.ts'
 import { type SetupOptions, setupHelp, setupOptions } from './options.ts'
 import { type Plan, planSetup } from './plan.ts'
 import { prove } from './proof/prove.ts'
@@ -127,8 +126,7 @@ async function runSteps(
 async function showStatus(session: Session, { path }: SiteFile, user: string): Promise<ExitCode> {
   session.terminal.print('')
   session.terminal.print('$ sudo lvs-checks status')
-  const words: string[] = ['runuser', '-u', user, '--', ...ownWords, 'status', '--site', path]
-  const line = `PATH=$PATH:/usr/sbin:/sbin; exec ${quoteWords(words)}`
+  const line = `PATH=$PATH:/usr/sbin:/sbin; exec ${renderCallAs(user, 'status', '--site', path)}`
   const { exitCode, stdout, stderr } = await session.runAsRoot(thisMachine, { line })
   for (const each of `${stdout}${stderr}`.trimEnd().split('\n')) session.terminal.print(each)
   return Object.values(exitCodes).find(each => each === exitCode) ?? exitCodes.UNKNOWN

@@ -2,10 +2,10 @@
 
 import { locateHostKeys, setupUser } from '../../cluster/site/file/ssh-login.ts'
 import { Refusal } from '../../cluster/site/options/refusal.ts'
-import { quoteWord } from '../../core/shell-word.ts'
+import { quoteWord, quoteWords } from '../../core/shell-word.ts'
 import { oldKeySteps } from '../ssh/authorized-keys.ts'
 import { newKeyFunctions, ownKeyFunctions } from '../ssh/own-keys.ts'
-import { quoteWords, type Target } from '../ssh/script.ts'
+import type { Target } from '../ssh/script.ts'
 import type { Machine } from './root-shell.ts'
 import type { Session } from './session.ts'
 

@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { text } from 'node:stream/consumers'
 import { Refusal } from '../../cluster/site/options/refusal.ts'
 import { fix, type Hint, orElse } from '../../core/action.ts'
-import { quoteWord } from '../../core/shell-word.ts'
+import { quoteWords } from '../../core/shell-word.ts'
 import type { TypedHost } from '../../core/typed-host.ts'
 import { collect, listLastLines, type Machine } from './root-shell.ts'
 
@@ -51,7 +51,7 @@ function listDestination({ host, user, port }: Login): string[] {
 }
 
 function explainLogin(login: Login, message: string): Refusal {
-  const byHand: string = ['ssh', ...listDestination(login)].map(quoteWord).join(' ')
+  const byHand: string = quoteWords(['ssh', ...listDestination(login)])
   const tryIt = fix('Make sure that this login works, and that you know its host key', byHand)
   const hint: Hint =
     process.getuid?.() === 0 && process.env.SUDO_USER !== undefined

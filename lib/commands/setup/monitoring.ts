@@ -2,14 +2,15 @@ import { existsSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import type { Generated } from '../../cluster/site/options/monitored.ts'
 import { Refusal } from '../../cluster/site/options/refusal.ts'
-import { fix, orElse } from '../../core/action.ts'
-import { quoteWord } from '../../core/shell-word.ts'
+import { type Action, fix, look, orElse } from '../../core/action.ts'
+import { quoteWord, quoteWords } from '../../core/shell-word.ts'
 import { listSystems, systems } from '../../core/systems.ts'
 import { findProgram } from '../../probe/programs/command.ts'
 import { findFamily } from '../../probe/this-host.ts'
 import { readVariable } from '../objects/publish/nagios-main.ts'
 import { readText } from '../objects/publish/survey.ts'
 import { usualIcingaMain } from '../objects/publish/verify-icinga2.ts'
+import { ownWords } from '../serve/self.ts'
 import { runAsAdmin, thisMachine } from './machines.ts'
 
 /** Nagios or Icinga 2 on this host. */
@@ -70,10 +71,9 @@ export async function findMonitoring(
  * The nagios.cfg of Red Hat includes no folder.
  * @throws Refusal
  */
-export function refuseUnreadFolder({ format, folder }: Monitoring): void {
-  const main: string | undefined = format === 'nagios' ? findNagiosPaths()?.main : undefined
-  const text: string = main === undefined ? '' : readText(main)
-  if (main === undefined || text === '') return
+export function refuseUnreadFolder({ format, main, folder }: Monitoring): void {
+  const text: string = format === 'nagios' ? readText(main) : ''
+  if (text === '') return
   const included = [...text.matchAll(/^\s*cfg_dir\s*=(.*)$/gm)].map(([, path = '']) =>
     resolve(dirname(main), path.trim()),
   )
@@ -85,13 +85,10 @@ export function refuseUnreadFolder({ format, folder }: Monitoring): void {
   ])
 }
 
-function findNagiosPaths(): (typeof systems.debian)['nagios'] | undefined {
-  return listSystems().find(({ nagios }) => findProgram(nagios.program) && existsSync(dirname(nagios.main)))
-    ?.nagios
-}
-
 async function findNagios(): Promise<Monitoring | undefined> {
-  const paths = findNagiosPaths()
+  const paths = listSystems()
+    .map(({ nagios }) => nagios)
+    .find(({ program, main }) => findProgram(program) && existsSync(dirname(main)))
   if (paths === undefined) return undefined
   const { program, main, unit, folder } = paths
   const text: string = readText(main)
@@ -134,4 +131,13 @@ async function askSystemd(unit: string): Promise<Pick<Monitoring, 'isRunning' | 
     `systemctl is-active ${unit}; systemctl is-enabled ${unit}`,
   )
   return { isRunning: /^(?:active|reloading)$/m.test(answer), startsAtBoot: !/^disabled$/m.test(answer) }
+}
+
+export function adviseLog(unit: string): Action {
+  return look('Read its log', `sudo journalctl -u ${unit} -n 30`)
+}
+
+/** A line of the shell with which root runs this program as the user of the monitoring system. */
+export function renderCallAs(user: string, ...words: readonly string[]): string {
+  return quoteWords(['runuser', '-u', user, '--', ...ownWords, ...words])
 }

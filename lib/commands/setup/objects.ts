@@ -1,11 +1,10 @@
 /** The steps that concern Nagios or Icinga 2. */
 
 import { Refusal } from '../../cluster/site/options/refusal.ts'
-import { fix, type Hint, look } from '../../core/action.ts'
-import { quoteWord } from '../../core/shell-word.ts'
+import { fix, type Hint } from '../../core/action.ts'
+import { quoteWord, quoteWords } from '../../core/shell-word.ts'
 import { formats } from '../objects/files.ts'
-import { quoteWords } from '../ssh/script.ts'
-import { icingaListener, type Monitoring } from './monitoring.ts'
+import { adviseLog, icingaListener, type Monitoring } from './monitoring.ts'
 import { locateRecords, type Start } from './record.ts'
 import type { Session, Step } from './session.ts'
 import type { SiteFile } from './site.ts'
@@ -100,10 +99,7 @@ export function renderVerification({ verify }: Monitoring): string {
 }
 
 function adviseReload({ title, unit }: Monitoring): Hint {
-  return [
-    fix(`Correct the configuration of ${title}`),
-    look('Read its log', `sudo journalctl -u ${unit} -n 30`),
-  ]
+  return [fix(`Correct the configuration of ${title}`), adviseLog(unit)]
 }
 
 /** Those of these hosts that the configuration of the user defines already. Ours would be duplicates. */

@@ -4,6 +4,7 @@ import { renderSections } from '../../runtime/cli/help.ts'
 import { flag, type Kind, many, single, type Values } from '../../runtime/cli/option.ts'
 import { choice, file, text } from '../../runtime/cli/option-types.ts'
 import { version } from '../../runtime/version.ts'
+import { sshSetupOptions } from '../ssh/options.ts'
 
 function matching(pattern: RegExp, about: Omit<Kind<string>, 'parse'>): Kind<string> {
   return { ...about, parse: value => (pattern.test(value) ? value : undefined) }
@@ -38,7 +39,7 @@ export const setupOptions = {
     section: 'Cluster',
   }),
   'no-door': flag({
-    help: 'Do not open the door. Without it, the agent only sees what every user sees.',
+    help: sshSetupOptions['no-door'].help,
     section: 'Cluster',
   }),
   mail: many(address, {
@@ -60,11 +61,7 @@ export const setupOptions = {
   'no-serve': flag({ help: 'Do not switch lvs-checks serve on.', section: 'Monitoring system' }),
   'dry-run': flag({ help: 'Show the plan, and change nothing.', section: 'Common' }),
   yes: flag({ short: 'y', help: 'Do not ask before the changes.', section: 'Common' }),
-  'replace-key': flag({
-    help: 'Only replace the key, on all hosts that have it. That includes the other clusters of this host.',
-    section: 'Common',
-    since: '0.13.0',
-  }),
+  'replace-key': { ...sshSetupOptions['replace-key'], section: 'Common' },
   undo: flag({ help: 'Remove what the setup has made. Keep what another cluster needs.', section: 'Common' }),
   help: flag({ short: 'h', help: 'Print this help.', section: 'Common' }),
 } as const

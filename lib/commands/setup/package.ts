@@ -106,8 +106,7 @@ export async function installPackage(session: Session, machine: Machine, file: P
   const [, folder] = /^folder (\/.+)$/m.exec(copied.stdout) ?? []
   if (folder === undefined)
     throw new Refusal(`cannot copy the package to ${machine.name}`, undefined, copied.stderr.split('\n', 3))
-  const { installer, file: own } =
-    file.format === systems.debian.file.format ? systems.debian : systems.redhat
+  const { installer, file: own } = file.format === 'deb' ? systems.debian : systems.redhat
   const script = `user=${setupUser} folder=${quoteWord(folder)}
 {
 ${hostStart}
@@ -127,9 +126,7 @@ ${grantFunctions}
   await session
     .runScript(machine, script, [fix('Correct that on this host, or install the package there yourself')])
     .catch(error => {
-      throw (
-        (error instanceof Refusal && explainUnsigned(machine.name, file.path, error.details ?? [])) || error
-      )
+      throw (error instanceof Refusal && explainUnsigned(machine.name, file.path, error.details)) || error
     })
 }
 

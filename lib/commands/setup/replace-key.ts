@@ -1,13 +1,12 @@
 import { isIP } from 'node:net'
 import { listJumps } from '../../cluster/look/jump-host.ts'
-import { nameDirectors, undescribed } from '../../cluster/site/file/directors.ts'
 import { findSshPort, findSshUser } from '../../cluster/site/file/ssh-login.ts'
 import { Refusal } from '../../cluster/site/options/refusal.ts'
 import { fix } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { newKeySteps } from '../ssh/authorized-keys.ts'
 import { describeNewKey, jumpAdvice, keyChanges } from '../ssh/changes.ts'
-import { planReplacement } from '../ssh/plan-replacement.ts'
+import { listDirectors, planReplacement } from '../ssh/plan-replacement.ts'
 import type { KeyHolder } from '../ssh/script.ts'
 import type { NamedDirector } from './directors.ts'
 import { Keys } from './keys.ts'
@@ -64,10 +63,11 @@ export async function planNewKey(
   const servers: KeyHolder[] = holders.filter(
     each => each.site.cluster === cluster && !named.has(each.address),
   )
-  const agents: Agent[] = [
-    ...nameDirectors((site.directors ?? []).map(undescribed), new Set()),
-    ...servers,
-  ].map(({ name, address }) => ({ name, address, mayLackService: !named.has(address) }))
+  const agents: Agent[] = [...listDirectors(site), ...servers].map(({ name, address }) => ({
+    name,
+    address,
+    mayLackService: !named.has(address),
+  }))
   return {
     title: 'replace the key of this monitoring host',
     steps: [begin, ...steps, end, planProof(session, monitoring, file, () => agents)],

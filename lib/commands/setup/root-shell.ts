@@ -2,7 +2,7 @@ import type { ChildProcessWithoutNullStreams } from 'node:child_process'
 import { addAbortListener, once } from 'node:events'
 import { Refusal } from '../../cluster/site/options/refusal.ts'
 import { fix, type Hint } from '../../core/action.ts'
-import { quoteWord } from '../../core/shell-word.ts'
+import { quoteWords } from '../../core/shell-word.ts'
 import { BoundedBytes } from '../../probe/http/bounded-bytes.ts'
 import type { CommandResult } from '../../probe/programs/command.ts'
 import type { Passwords } from './passwords.ts'
@@ -41,7 +41,7 @@ export async function runAsRoot(
 ): Promise<CommandResult> {
   const choose = `if [ "$(id -u)" = 0 ]; then exec sh -c "$0"; else exec sudo -S -p ${prompt} sh -c "$0"; fi`
   const asRoot = `echo "lvs-checks:$(id -u)" >&2; cd /; ${call.line}`
-  const child = machine.start(['sh', '-c', choose, asRoot].map(quoteWord).join(' '))
+  const child = machine.start(quoteWords(['sh', '-c', choose, asRoot]))
   let [messages, isRoot, prompts, shown] = ['', false, 0, 0]
   const answer = async (rejected: number): Promise<void> => {
     const password: string | undefined = await passwords.find(machine.name, rejected)

@@ -1,14 +1,11 @@
 /** The steps that switch `lvs-checks serve` on and off. */
 
 import { existsSync } from 'node:fs'
-import { look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { defaultsOf } from '../../runtime/cli/parse.ts'
 import { runFolder, serveOptions } from '../serve/options.ts'
-import { ownWords } from '../serve/self.ts'
-import { quoteWords } from '../ssh/script.ts'
 import { runAsAdmin, thisMachine } from './machines.ts'
-import { icingaData, type Monitoring } from './monitoring.ts'
+import { adviseLog, icingaData, type Monitoring, renderCallAs } from './monitoring.ts'
 import { hasOtherCluster, sharedRecords } from './record.ts'
 import type { Session, Step } from './session.ts'
 
@@ -53,7 +50,7 @@ echo ${unit} >${sharedRecords.serve}
 run systemctl enable --now ${unit} || { systemctl disable --now ${unit}; rm ${sharedRecords.serve}; false; }
 touch ${sharedRecords.serveSettled}
 ${renderServeWait(user)}`
-  const hint = [look('Read its log', `sudo journalctl -u ${unit} -n 30`)]
+  const hint = [adviseLog(unit)]
   return [
     {
       title: 'Enable the service lvs-checks serve, which runs all checks in one process',
@@ -69,7 +66,7 @@ ${renderServeWait(user)}`
 
 /** One command. If serve runs, it waits until serve works for the monitoring system, or prints why it does not. */
 export function renderServeWait(user: string): string {
-  const status: string = quoteWords(['runuser', '-u', user, '--', ...ownWords, 'serve', '--status'])
+  const status: string = renderCallAs(user, 'serve', '--status')
   return `if systemctl -q is-active ${quoteWord(`lvs-checks@${user}`)}; then
   for second in $(seq 20); do
     answer=$(${status}) && break

@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { nameDirectors, undescribed } from '../../cluster/site/file/directors.ts'
 import { readSiteFile } from '../../cluster/site/file/read-cluster.ts'
 import { refuseSkipped } from '../../cluster/site/file/read-site.ts'
 import { emptySite, type Site, type SiteDirector } from '../../cluster/site/file/site.ts'
@@ -15,6 +14,7 @@ import { commonOptions } from '../../runtime/cli/common.ts'
 import { defaultsOf } from '../../runtime/cli/parse.ts'
 import { removeAgentMarks } from '../init/render.ts'
 import { readText } from '../objects/publish/survey.ts'
+import { listDirectors } from '../ssh/plan-replacement.ts'
 import { refuseOwnKey } from '../ssh/setup.ts'
 import { findDirector, type NamedDirector } from './directors.ts'
 import { locateRecords } from './record.ts'
@@ -78,7 +78,7 @@ export function matchDirectors(
   site: Site,
   directors: readonly NamedDirector[],
 ): Map<string, NamedDirector | undefined> {
-  const all = nameDirectors((site.directors ?? []).map(undescribed), new Set())
+  const all = listDirectors(site)
   return new Map(all.map(({ address, given }) => [address, findInSite(given, directors)]))
 }
 

@@ -1,7 +1,7 @@
 /** Which calls the restricted key and the door allow. */
 
 import { type Call, readCall, wordsOf } from '../../cluster/site/options/call.ts'
-import { quoteWord, splitWords } from '../../core/shell-word.ts'
+import { quoteWords, splitWords } from '../../core/shell-word.ts'
 import { isAgentCheck } from '../../core/ssh-call.ts'
 import { quote } from '../../core/text.ts'
 import { locateConfig } from '../../probe/host/keepalived-config.ts'
@@ -64,7 +64,7 @@ export async function readAgentCall(
   const readNested = async (line: string | true): Promise<string> => {
     const inner: AgentCall = await readAgentCall(splitWords(`${line}`), subject, checks, true)
     risky.push(...inner.risky)
-    return [inner.check.name, ...inner.argv].map(quoteWord).join(' ')
+    return quoteWords([inner.check.name, ...inner.argv])
   }
   for (const name of ['call', 'with'])
     if (options[name] !== undefined) options[name] = await Promise.all([options[name]].flat().map(readNested))
@@ -73,5 +73,5 @@ export async function readAgentCall(
 
 /** A request to a service of this host could change something. So `--allow` names all its words. */
 export function nameRequest(argv: readonly string[]): string {
-  return `request=${argv.map(quoteWord).join(' ')}`
+  return `request=${quoteWords(argv)}`
 }

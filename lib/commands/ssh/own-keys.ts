@@ -3,7 +3,7 @@
 import { secondKey, secondKeyMark } from '../../cluster/site/file/setup-keys.ts'
 import type { Site } from '../../cluster/site/file/site.ts'
 import { narrowToHost, setupFolder, setupKey, setupUser } from '../../cluster/site/file/ssh-login.ts'
-import { quoteWord } from '../../core/shell-word.ts'
+import { quoteWord, quoteWords } from '../../core/shell-word.ts'
 import { ownWords } from '../serve/self.ts'
 
 /** All public keys that this host has had. Only they show which line on another host is ours. */
@@ -94,7 +94,7 @@ try_login() {
   chmod 755 $trial
   printf '%s\n' "$host_keys" >$trial/hosts
   printf '%s\n' "$2" | sed "s|@KEY@|$key|; s|@HOSTS@|$trial/hosts|" >$trial/site.yaml
-  answer=$(runuser -u "$owner" -- ${ownWords.map(quoteWord).join(' ')} check_lvs_cluster --relay --site $trial/site.yaml --on "$1" -t 60 2>&1 </dev/null) &&
+  answer=$(runuser -u "$owner" -- ${quoteWords(ownWords)} check_lvs_cluster --relay --site $trial/site.yaml --on "$1" -t 60 2>&1 </dev/null) &&
     { rm -r $trial; return; }
   rm -r $trial
   case $answer in
@@ -110,7 +110,7 @@ try_login() {
 export function renderKeySteps(hostList: string, addresses: readonly string[]): string {
   return String.raw`make_keys
 list=${quoteWord(hostList)}
-write "$list" "$({ [ ! -e "$list" ] || cat "$list"; printf '%s\n' ${addresses.map(quoteWord).join(' ')}; } | sort -u)"`
+write "$list" "$({ [ ! -e "$list" ] || cat "$list"; printf '%s\n' ${quoteWords(addresses)}; } | sort -u)"`
 }
 
 /** Removes the keys from this host, unless another host has one. */

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { nameDirectors, undescribed } from '../../cluster/site/file/directors.ts'
+import { type Director, nameDirectors, undescribed } from '../../cluster/site/file/directors.ts'
 import { addTransport, readSiteFile } from '../../cluster/site/file/read-cluster.ts'
 import type { Site } from '../../cluster/site/file/site.ts'
 import { addSiteOptions } from '../../cluster/site/file/site-options.ts'
@@ -45,9 +45,8 @@ function describeHolder(address: string, written: Site): KeyHolder {
     written,
     addSiteOptions({ ...defaultsOf(directorsOptions), ssh: true }, written),
   )
-  const directors = nameDirectors((site.directors ?? []).map(undescribed), new Set())
   const name: string =
-    directors.find(each => each.address === address)?.name ??
+    listDirectors(site).find(each => each.address === address)?.name ??
     Object.entries(site['real-servers']).find(([, addresses]) => addresses.includes(address))?.[0] ??
     address
   return {
@@ -58,4 +57,9 @@ function describeHolder(address: string, written: Site): KeyHolder {
     trialSite: writeTrialSite(name, site),
     isSetUp: existsSync(locateHostKeys(address)),
   }
+}
+
+/** The directors of a site file with their names and addresses. None of them is asked. */
+export function listDirectors(site: Site): Director[] {
+  return nameDirectors((site.directors ?? []).map(undescribed), new Set())
 }

@@ -1,11 +1,10 @@
-import { realpathSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { readSiteFile } from '../../cluster/site/file/read-cluster.ts'
 import { siteFolder } from '../../cluster/site/file/site-folder.ts'
 import { acceptsSetup, locateHostKeys, setupFolder } from '../../cluster/site/file/ssh-login.ts'
 import { Refusal } from '../../cluster/site/options/refusal.ts'
 import { fix } from '../../core/action.ts'
-import { listParents } from '../../probe/files/folder.ts'
+import { findRealPath, listParents } from '../../probe/files/folder.ts'
 import { readTextFile } from '../../probe/host/text-file.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { Target, Undo, UndoneHost } from './script.ts'
@@ -28,7 +27,7 @@ const nameLimit = 100_000
 
 /** The setup lists the hosts of each site file, because a host may leave its cluster or belong to a second one. */
 export function locateHostList(site: string): string {
-  return `${setupFolder}/${listPrefix}${encodeURIComponent(findRealPath(site))}`
+  return `${setupFolder}/${listPrefix}${encodeURIComponent(findRealPath(resolve(site)))}`
 }
 
 /** The hosts that have the key for this site file, and the other clusters that still need some of them. */
@@ -72,7 +71,9 @@ export async function listOtherSites(site: string, probes: Probes): Promise<stri
     .map(name => decodeURIComponent(name.slice(listPrefix.length)))
   for (const folder of [siteFolder, dirname(site)])
     paths.push(...(await list(folder)).filter(name => /\.ya?ml$/.test(name)).map(name => join(folder, name)))
-  return [...new Set(paths.map(findRealPath))].filter(path => path !== findRealPath(site))
+  return [...new Set(paths.map(path => findRealPath(resolve(path))))].filter(
+    path => path !== findRealPath(resolve(site)),
+  )
 }
 
 async function listNeeds(site: string, ask: Ask, probes: Probes): Promise<Need[]> {
@@ -104,12 +105,4 @@ export async function readHostList(site: string, probes: Probes): Promise<string
 async function readText(path: string, probes: Probes): Promise<string | undefined> {
   const text = await readTextFile(path, fileLimit, probes)
   return text.ok ? text.value : undefined
-}
-
-function findRealPath(path: string): string {
-  try {
-    return realpathSync(path)
-  } catch {
-    return resolve(path)
-  }
 }

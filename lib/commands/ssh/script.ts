@@ -1,7 +1,7 @@
 import { listJumps } from '../../cluster/look/jump-host.ts'
 import type { Site } from '../../cluster/site/file/site.ts'
 import { locateHostKeys, setupFolder, setupUser } from '../../cluster/site/file/ssh-login.ts'
-import { quoteWord } from '../../core/shell-word.ts'
+import { quoteWord, quoteWords } from '../../core/shell-word.ts'
 import { newKeySteps, oldKeySteps } from './authorized-keys.ts'
 import { describeNewKey, jumpAdvice, keyChanges, listHostChanges, ownChanges } from './changes.ts'
 import { setupSteps } from './host-steps.ts'
@@ -246,10 +246,6 @@ function renderUndone({ address, neededBy }: UndoneHost): string {
   if (neededBy === undefined) return `undo ${quoteWord(address)} ${hostKeys}`
   const remark = `echo ${quoteWord(`${address} stays as it is, because ${neededBy.site} needs it.`)}`
   return neededBy.address === address ? remark : `${remark}; rm -f ${hostKeys}`
-}
-
-export function quoteWords(words: readonly string[]): string {
-  return words.map(quoteWord).join(' ')
 }
 
 /** Double quotation marks keep the single ones inside readable. */

@@ -54,7 +54,7 @@ export async function runSshSetup(
   program: SetupSurroundings,
 ): Promise<Result> {
   if (asksFor(sshSetupOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: sshSetupHelp() }
-  const deadline = startDeadline(seconds, signal)
+  using deadline = startDeadline(seconds, signal)
   try {
     const parsed = parseOptions(sshSetupOptions, words, 'site')
     if (!parsed.ok) throw new Refusal(parsed.problem)
@@ -74,8 +74,6 @@ export async function runSshSetup(
     })
     // A shell may read the output, and must fail too.
     return { exitCode: exitCodes.UNKNOWN, stdout: words.includes('--run') ? '' : '(exit 3)\n', stderr }
-  } finally {
-    deadline.stop()
   }
 }
 
@@ -110,13 +108,16 @@ async function writeScript(
     )
   const owner = given.undo ? undefined : await chooseOwner(given.owner, probes, deadline)
   const ask = (path: string) => askCluster(path, given.login, { ...program, probes }, deadline)
-  const { targets, isIncomplete, files } = await ask(given.site)
-  const common = { login: listLoginWords(site, given.login), targets, hostList: locateHostList(given.site) }
-  if (owner !== undefined)
-    return renderSetup({ ...common, owner, opensDoor: !given['no-door'], isIncomplete })
+  const cluster: AskedCluster<Target> = await ask(given.site)
+  const common = {
+    ...cluster,
+    login: listLoginWords(site, given.login),
+    hostList: locateHostList(given.site),
+  }
+  if (owner !== undefined) return renderSetup({ ...common, owner, opensDoor: !given['no-door'] })
   return renderUndo({
     ...common,
-    ...(await planUndo(given.site, { targets, isIncomplete, files }, ask, probes)),
+    ...(await planUndo(given.site, cluster, ask, probes)),
   })
 }
 

@@ -47,7 +47,7 @@ export async function planLaunch(
   if (!user.ok) return user
   const common = { ...inherited, user: user.value }
   const viaShell = (path: string, first: string): Outcome<Launch> => {
-    const line: string = [first, ...rest.map(each => quoteWord(each))].join(' ')
+    const line: string = [first, ...rest.map(quoteWord)].join(' ')
     return success({ ...common, path, file: '/bin/sh', argv: ['sh', '-c', line], usesShell: true })
   }
   if (/^<[ \t]*\//.test(written)) return viaShell('/bin/sh', written)

@@ -1,4 +1,4 @@
-import { type Dir, opendirSync } from 'node:fs'
+import { type Dir, opendirSync, realpathSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
@@ -47,4 +47,13 @@ function readName(folder: Dir): string | undefined {
 export function listParents(absolute: string): string[] {
   const parent = dirname(absolute)
   return parent === absolute ? [] : [...listParents(parent), parent]
+}
+
+/** The path without symbolic links, or the given one if it cannot be followed. */
+export function findRealPath(path: string): string {
+  try {
+    return realpathSync(path)
+  } catch {
+    return path
+  }
 }

@@ -1,5 +1,6 @@
-import { existsSync, realpathSync, statSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
+import { findRealPath } from '../../../probe/files/folder.ts'
 import { listFolder } from './survey.ts'
 import type { FileSwap } from './verification.ts'
 
@@ -38,9 +39,9 @@ export function readVariable(text: string, name: string): string | undefined {
 /** The files that Nagios reads for a line after the change; undefined if nothing changes for this line. */
 function filesAfter(name: string, path: string, { replaced, removed }: FileSwap): string[] | undefined {
   const { files, folders } = name === 'cfg_file' ? { files: [path], folders: new Set() } : listConfig(path)
-  const isChanged = (file: string) => replaced.has(realPath(file)) || removed.has(realPath(file))
+  const isChanged = (file: string) => replaced.has(findRealPath(file)) || removed.has(findRealPath(file))
   const added = [...replaced].filter(
-    ([place]) => folders.has(dirname(place)) || files.some(file => realPath(file) === place),
+    ([place]) => folders.has(dirname(place)) || files.some(file => findRealPath(file) === place),
   )
   if (added.length === 0 && !files.some(isChanged)) return undefined
   return [...files.filter(file => !isChanged(file)), ...added.map(([, file]) => file)]
@@ -54,7 +55,7 @@ function listConfig(top: string): { readonly files: string[]; readonly folders: 
   const files: string[] = []
   const folders = new Set<string>()
   const visit = (folder: string) => {
-    const real = realPath(folder)
+    const real = findRealPath(folder)
     // A link may lead back to a folder above it.
     if (folders.has(real)) return
     folders.add(real)
@@ -67,12 +68,4 @@ function listConfig(top: string): { readonly files: string[]; readonly folders: 
   }
   visit(top)
   return { files, folders }
-}
-
-export function realPath(path: string): string {
-  try {
-    return realpathSync(path)
-  } catch {
-    return path
-  }
 }

@@ -4,8 +4,9 @@ import { Refusal } from '../../../cluster/site/options/refusal.ts'
 import { fix, type Hint, orElse } from '../../../core/action.ts'
 import { listSystems, systems } from '../../../core/systems.ts'
 import { readFile } from '../../../probe/files/file.ts'
+import { findRealPath } from '../../../probe/files/folder.ts'
 import { findFamily } from '../../../probe/this-host.ts'
-import { listIncluded, readVariable, realPath, swapFiles } from './nagios-main.ts'
+import { listIncluded, readVariable, swapFiles } from './nagios-main.ts'
 import type { Publication, Verification } from './publication.ts'
 import { readText } from './survey.ts'
 import { makeScratch, nameFinalPaths } from './temporary-files.ts'
@@ -45,7 +46,7 @@ export async function verifyNagios(candidate: Candidate): Promise<Verification> 
   const isRemoval: boolean = publication.files.length === 0
   // The copy lacks these lines, but Nagios would miss their files.
   const named = [...text.matchAll(/^\s*cfg_file\s*=(.*)$/gm)].filter(([, path = '']) =>
-    swapOf(survey).removed.has(realPath(resolve(dirname(main), path.trim()))),
+    swapOf(survey).removed.has(findRealPath(resolve(dirname(main), path.trim()))),
   )
   if (isRemoval && named.length > 0)
     throw new Refusal(

@@ -33,7 +33,7 @@ export async function getIdentity(options: ServeOptions): Promise<Outcome<TlsIde
   }
   const folder = mkdtempSync(join(options.folder, 'key-'))
   const [key = '', request = '', cert = ''] = ['key', 'csr', 'crt'].map(name => join(folder, name))
-  const deadline = startDeadline(30, new AbortController().signal)
+  using deadline = startDeadline(30, new AbortController().signal)
   const settings = { DataDir: options.icinga, RunAsUser: await askId('-un'), RunAsGroup: await askId('-gn') }
   async function askId(option: string) {
     const asked = await runCommand('id', [option], deadline)
@@ -58,7 +58,6 @@ export async function getIdentity(options: ServeOptions): Promise<Outcome<TlsIde
     }
     return readIdentity(key, cert)
   } finally {
-    deadline.stop()
     rmSync(folder, { recursive: true, force: true })
   }
 }

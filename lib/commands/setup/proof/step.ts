@@ -2,11 +2,9 @@
 
 import { emptySite } from '../../../cluster/site/file/site.ts'
 import { Refusal } from '../../../cluster/site/options/refusal.ts'
-import { type Hint, look } from '../../../core/action.ts'
+import type { Hint } from '../../../core/action.ts'
 import { joinWords } from '../../../core/text.ts'
-import { ownWords } from '../../serve/self.ts'
-import { quoteWords } from '../../ssh/script.ts'
-import { icingaListener, type Monitoring } from '../monitoring.ts'
+import { adviseLog, icingaListener, type Monitoring, renderCallAs } from '../monitoring.ts'
 import { renderVerification } from '../objects.ts'
 import { giveUpServe, renderServeWait } from '../serve.ts'
 import type { Session, Step } from '../session.ts'
@@ -25,7 +23,7 @@ export function planProof(
   listAgents: () => readonly Agent[],
 ): Step {
   const { format, title, unit, main } = monitoring
-  const hint: Hint = [look('Read its log', `sudo journalctl -u ${unit} -n 30`)]
+  const hint: Hint = [adviseLog(unit)]
   const ask = async (): Promise<Proof> => {
     const order: ProofOrder = {
       format,
@@ -62,7 +60,7 @@ function renderProof(monitoring: Monitoring, order: ProofOrder): string {
 ${format === 'icinga2' ? renderListener(monitoring) : ''}
 ${renderServeWait(user)} >&2
 step='read the results of ${title}'
-${quoteWords(['runuser', '-u', user, '--', ...ownWords, 'setup', '--prove', JSON.stringify(order)])}`
+${renderCallAs(user, 'setup', '--prove', JSON.stringify(order))}`
 }
 
 /** Without a feature, Icinga 2 takes no command and shows no result. A killed run may have left the file. */
