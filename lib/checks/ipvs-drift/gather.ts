@@ -115,7 +115,9 @@ async function readBoth(options: DriftOptions, probes: Probes, deadline: Deadlin
   const located = await locate(options, probes)
   if (!located.ok) return { config: defaultConfigs[0], expected: located, table: located }
   const config = located.value.path
-  const files = await readLocated(located.value, probes, deadline)
+  const files = await (options.table === undefined || options.config === undefined
+    ? readLocated(located.value, probes, deadline)
+    : probes.configFiles(config, located.value.configId, deadline, [], 'saved'))
   if (!files.ok) return { config, expected: await offerTable(files, located.value, probes), table: files }
   const rules: RulesText | undefined = findRulesText(files.value)
   if (rules !== undefined) return readOwnTable(rules, { ...options, config }, probes, deadline)

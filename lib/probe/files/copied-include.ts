@@ -1,7 +1,7 @@
 import type { IncludeRequest } from '../../parsers/keepalived/sources.ts'
 
-/** Whose keepalived.conf it is: that of this host, a copy of another host's, or one of the two. */
-export type Owner = 'this host' | 'another host' | 'unknown'
+/** Whose keepalived.conf it is: that of this host, a copy of another host's, or one of the two. `saved` is probably a copy. */
+export type Owner = 'this host' | 'another host' | 'unknown' | 'saved'
 
 export const usualFolder = '/etc/keepalived/'
 
@@ -15,5 +15,6 @@ export function placesOf(request: IncludeRequest, folder: string, owner: Owner):
   if (owner === 'this host' || !pattern.startsWith(usualFolder) || `${folder}/` === usualFolder)
     return [request]
   const copied = { folder, pattern: pattern.slice(usualFolder.length) }
+  if (owner === 'saved') return [copied, request]
   return owner === 'another host' ? [copied] : [request, copied]
 }

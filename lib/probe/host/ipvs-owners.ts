@@ -56,5 +56,6 @@ function selectOwned(services: readonly TableService[], addresses: ReadonlySet<s
     servers.every(({ forward }) => forward === 'NAT' || forward === 'Local') &&
     ((service.port >= nodePorts.first && service.port <= nodePorts.last) ||
       (servers.length > 0 && servers.every(({ address }) => pods.has(address))))
-  return services.filter(each => isOnDevice(each) || isNodePort(each))
+  // A table without any cluster address is that of another host.
+  return services.some(isOnDevice) ? services.filter(each => isOnDevice(each) || isNodePort(each)) : []
 }

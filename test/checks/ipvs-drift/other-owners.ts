@@ -76,6 +76,11 @@ export const otherOwners: Scenarios = {
     rules: ['virtual-server-missing'],
     names: ["another director's"],
   },
+  'a host with kube-proxy takes no virtual server of another director for its node port': {
+    ...withInterface('kube-ipvs0', webUp + kernel('-t 192.0.2.10:30081 -s rr'), '--table', '/table'),
+    state: 'WARNING',
+    rules: ['virtual-server-stray'],
+  },
   'an unknown program has virtual servers, and --ignore names one of its networks': {
     ...withInterface('dummy0', webUp + ofKube, '--ignore', '10.96.0.0/12'),
     state: 'WARNING',

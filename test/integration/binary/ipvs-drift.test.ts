@@ -106,4 +106,15 @@ describe('a configuration in several files', () => {
     )
     expect(await look(['--config', path, '--table', table])).toMatchObject({ exitCode: 0 })
   })
+
+  test('with a saved table, an include of /etc/keepalived is found beside the copy', async () => {
+    mkdirSync(join(folder.path, 'copied.d'))
+    folder.write('copied.d/web.conf', config)
+    const path = folder.write('copy.conf', 'include /etc/keepalived/copied.d/*.conf\n')
+    const table = folder.write(
+      'copied-table',
+      '-A -t 192.0.2.10:80 -s wlc\n-a -t 192.0.2.10:80 -r 192.0.2.11:80 -g -w 1\n',
+    )
+    expect(await look(['--config', path, '--table', table])).toMatchObject({ exitCode: 0 })
+  })
 })
