@@ -61,6 +61,8 @@ export async function listContent(binary: string, places: Places): Promise<Map<s
   ])
   for (const path of globSync('ansible/**/*.{yml,j2}', { cwd: join(root, 'packaging') }).sort())
     content.set(`${docs}/examples/${path}`, { text: readText(`packaging/${path}`) })
+  for (const path of globSync('without-binary/*', { cwd: join(root, 'nagios-cfg') }).sort())
+    content.set(`${docs}/examples/${path}`, { text: readText(`nagios-cfg/${path}`) })
   for (const name of checks) {
     content.set(`${plugins}/${name}`, { linkTo: program })
     // bash looks for a file with the name of the command.

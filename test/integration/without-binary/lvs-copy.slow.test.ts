@@ -1,0 +1,2 @@
+// The same tests, with the whole sweep: see bySweep.
+import './lvs-copy.test.ts'
