@@ -14,6 +14,8 @@
     follow: false
     owner: "{{ lvs_checks_agent_user }}"
     mode: "0700"
+  # With --check, a new user has no home yet.
+  when: lvs_checks_agent_account.home is defined
 
 - name: Allow the keys to run the agent
   ansible.builtin.template:
@@ -21,6 +23,7 @@
     dest: "{{ lvs_checks_agent_account.home }}/.ssh/authorized_keys"
     owner: "{{ lvs_checks_agent_user }}"
     mode: "0600"
+  when: lvs_checks_agent_account.home is defined
   notify: End the open connections of the agent
 
 - name: Find out whether logind runs
