@@ -147,9 +147,12 @@ need(
     await expectAnswer(host, 'check_ipvs_drift', /not defined/)
   })
 
-  test('by default, NRPE and ssh get the helper, also with a generated file', { timeout }, async () => {
+  test('by default, NRPE and ssh get the helper, also with a file of commands', { timeout }, async () => {
     await using host = await bootDirector('lvs2')
-    const file: string = join(root, 'nagios-cfg/classic/nrpe/lvs2.cfg')
+    const file: string = folder.write(
+      'lvs2.cfg',
+      'allowed_hosts=192.0.2.100\ncommand[check_lvs_director]=/usr/lib/nagios/plugins/check_lvs_director\n',
+    )
     const variables: Variables = {
       lvs_checks_agent_package: printed.lvs_checks_agent_package,
       lvs_checks_agent_nrpe_file: file,
