@@ -51,6 +51,14 @@ describe('check_ipvs_drift_by_ssh', () => {
     },
   )
 
+  test('names the line on the director, not that of the copy', async () => {
+    const config = '# 1\\n# 2\\nvirtual_server 192.0.2.10 80 {\\n'
+    const edit = 'sed "s|^config=.*|config=$TMPDIR/../k.conf|" "$TMPDIR/../lvs-copy"'
+    const { stdout } = await check(`printf '${config}' >"$TMPDIR/../k.conf"; ${edit} | sh`, ['-H', 'lvs1'])
+    expect(stdout).toMatch(/\/k\.conf:3 has no closing brace/)
+    expect(stdout).not.toMatch(/line \d|keepalived\.conf:\d/)
+  })
+
   test('passes on the options, and ignores what a login script prints', async () => {
     const { exitCode, stdout } = await check('echo Welcome; echo Warning >&2; copy')
     expect(exitCode, stdout).toBe(0)
