@@ -145,6 +145,11 @@ need(
     expect(await play(host, { ...printed, lvs_checks_agent_nrpe_commands: commands })).toMatch(/ changed=2 /)
     await expectAnswer(host, 'check_vip_conflict', /^VIP CONFLICT OK/)
     await expectAnswer(host, 'check_ipvs_drift', /not defined/)
+
+    const bySsh: Variables = { lvs_checks_agent_helper: false, lvs_checks_agent_keys: [readKey()] }
+    expect(await play(host, bySsh, '--check')).toMatch(changes)
+    expect(await play(host, bySsh)).toMatch(changes)
+    expect(await host.shell('runuser -u lvs-checks -- check_lvs_director -t 60')).toMatch(/^LVS DIRECTOR OK/)
   })
 
   test('by default, NRPE and ssh get the helper, also with a file of commands', { timeout }, async () => {
