@@ -16,6 +16,8 @@ interface Change {
 
 /** How later versions read a file differently than the oldest one. New keywords have their version in `keywords/`. */
 export const changes = {
+  // Older than the oldest known version: check_ipvs_drift also judges copies from CentOS 7, which has 1.3.5.
+  correctsPorts: { since: '2.0.15', what: 'With DR and TUN, keepalived corrects the port of a real server.' },
   readsLifetimes: { since: '2.0.20', what: 'An address may have preferred_lft.' },
   removesDoubleServers: {
     since: '2.0.20',

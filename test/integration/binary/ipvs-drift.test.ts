@@ -92,6 +92,21 @@ describe('files that are not a configuration or a table', () => {
   })
 })
 
+test.each([
+  ['1.3.5', 80, 0],
+  ['1.3.5', 0, 1],
+  ['2.0.19', 80, 1],
+  ['2.0.19', 0, 0],
+])('keepalived %s, a firewall mark with DR, and port %i in the table', async (version, port, exitCode) => {
+  const config = folder.write(
+    'mark.conf',
+    'virtual_server fwmark 1 {\nlb_kind DR\nreal_server 192.0.2.11 80 {\n}\n}\n',
+  )
+  const table = folder.write('mark', `-A -f 1 -s wlc\n-a -f 1 -r 192.0.2.11:${port} -g -w 1\n`)
+  const argv = ['--config', config, '--table', table, '--keepalived-version', version]
+  expect(await look(argv)).toMatchObject({ exitCode })
+})
+
 describe('a configuration in several files', () => {
   const config =
     'virtual_server 192.0.2.10 80 {\nlb_kind DR\nprotocol TCP\nreal_server 192.0.2.11 80 {\n}\n}\n'

@@ -21,8 +21,8 @@ test.each([
   expect(isNewer(since, version)).toBe(expected)
 })
 
-test('the oldest version has none of the changes, the newest version has all of them', () => {
-  expect([...changesOf(oldestVersion)]).toEqual([])
+test('the oldest known version has only the change before it, the newest version has all of them', () => {
+  expect([...changesOf(oldestVersion)]).toEqual(['correctsPorts'])
   expect([...changesOf(newestVersion)]).toEqual([...changesOf('99.0.0')])
 })
 

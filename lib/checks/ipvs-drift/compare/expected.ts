@@ -72,7 +72,7 @@ function merge(first: ExpectedService, second: ExpectedService): ExpectedService
 type Servers = Pick<ExpectedService, 'servers' | 'sorry'>
 
 /** The servers of a block, made once for each port: a range has thousands of virtual servers. */
-function createServersOf({ realServers, sorryServer, origin }: VirtualServer): (service: Service) => Servers {
+function createServersOf({ realServers, sorryServer }: VirtualServer): (service: Service) => Servers {
   const made = new Map<string, Servers>()
   const sorry = sorryServer === undefined ? [] : [toRealServer(sorryServer)]
   return service => {
@@ -82,10 +82,7 @@ function createServersOf({ realServers, sorryServer, origin }: VirtualServer): (
         // Only a tunnel leads to the other family.
         .filter(real => real.family === service.family || real.method === 'TUN')
         .map(real => {
-          // keepalived drops such a port, but ipvsadm keeps it.
-          const isPortless: boolean =
-            service.kind === 'fwmark' && real.method !== 'NAT' && origin === undefined
-          const port = isPortless ? 0 : (real.port ?? own)
+          const port = real.port ?? own
           return { real, name: formatEndpoint(real.address, port), port }
         })
     const key = `${service.kind} ${service.family} ${own}`

@@ -138,8 +138,9 @@ function describeSorry(
   return { family, address, port, method: own, ...tunnelOf(sorry, draft), inhibit, mark }
 }
 
-function choosePorts({ front, group }: VirtualServerDraft, byMark: boolean): PortRule {
+function choosePorts({ front, group, report }: VirtualServerDraft, byMark: boolean): PortRule {
   return (server, method) => {
+    if (!report.changes.has('correctsPorts')) return server.port
     if (front.kind === 'address') return method === 'NAT' && server.port !== 0 ? server.port : front.port
     if (method === 'NAT') return server.port
     return group === undefined || byMark ? 0 : undefined

@@ -56,6 +56,7 @@ export function findFailingVersion(
   const { sources, configId } = files
   return [...new Set([oldestVersion, ...Object.values(changes).map(({ since }) => since)])].findLast(
     version =>
+      isKnown(version) &&
       hasProblem(
         allowForUnknownFiles(readFiles({ sources, configId, version, diagnostics: [] }), isCopy).diagnostics,
       ),
