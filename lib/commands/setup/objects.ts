@@ -44,25 +44,27 @@ export function planObjectsUndo(
   cluster: string,
 ): Step[] {
   const { format, folder } = start
+  let isRemoved: boolean = false
   const removal: Step = {
     title: `Remove the objects from ${folder}`,
     mayFail: true,
     left: `the objects in ${locateFile(start, cluster)}. Their checks send alarms for each host without an agent.`,
     async run() {
       await session.runHere(`[ ! -e ${icingaListener} ] || run rm ${icingaListener}`)
-      if ((await session.runHere(`ls -d ${quoteWord(folder)} 2>/dev/null || true`)) === '') return
-      await session.runCommand(['objects', format, '--remove', '--cluster', cluster, '-o', folder])
+      if ((await session.runHere(`ls -d ${quoteWord(folder)} 2>/dev/null || true`)) !== '')
+        await session.runCommand(['objects', format, '--remove', '--cluster', cluster, '-o', folder])
+      isRemoved = true
     },
   }
   if (monitoring === undefined) return [removal]
   const { title, unit, verify, isRunning } = monitoring
   const reload: Step = {
-    title: `Verify the configuration of ${title}${isRunning ? ', and reload it' : ''}`,
+    title: `Verify the configuration of ${title}${isRunning ? ', and reload it if the objects are removed' : ''}`,
     mayFail: true,
     left: `the old configuration in the running ${title}`,
     async run() {
       const isValid: boolean = (await session.runHere(`${verify} >/dev/null 2>&1 || echo invalid`)) === ''
-      if (isValid && isRunning)
+      if (isValid && isRunning && isRemoved)
         await session.runHere(`run systemctl reload ${unit}`, adviseReload(monitoring))
       if (isValid) return
       const effect: string =

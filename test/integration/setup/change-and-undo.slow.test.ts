@@ -43,7 +43,7 @@ need(...bootNeeds, 'debian13')('after lvs-checks setup', () => {
     await monitor.shell(`sed -i '/^cfg_file=.*localhost/d' /etc/nagios4/nagios.cfg`)
     const empty: string = await type(monitor, undo, 3)
     expect(empty).toMatch(/^Left: the objects in \/etc\/nagios4\/conf.d\/lvs-shop.cfg/m)
-    expect(empty).not.toMatch(/^Left: the (?:agent|key)|is invalid/m)
+    expect(empty).not.toMatch(/^Left: the (?:agent|key)|is invalid|systemctl reload/m)
     await expectNoAgents(cluster)
     await monitor.shell('nagios4 -v /etc/nagios4/nagios.cfg; systemctl is-active nagios4')
     await monitor.shell(findCommand(empty, /Add another service to Nagios: (.*)/))
