@@ -61,7 +61,7 @@ export async function listContent(binary: string, places: Places): Promise<Map<s
   ])
   for (const path of globSync('ansible/**/*.{yml,j2}', { cwd: join(root, 'packaging') }).sort())
     content.set(`${docs}/examples/${path}`, { text: readText(`packaging/${path}`) })
-  for (const path of globSync('without-binary/*', { cwd: join(root, 'nagios-cfg') }).sort())
+  for (const path of globSync('{icinga-director,without-binary}/*', { cwd: join(root, 'nagios-cfg') }).sort())
     content.set(`${docs}/examples/${path}`, { text: readText(`nagios-cfg/${path}`) })
   for (const name of checks) {
     content.set(`${plugins}/${name}`, { linkTo: program })

@@ -28,7 +28,7 @@ export async function makeTar({ binary, arch, release, fast, work, output }: Ord
       content.set(`${to}/${name}`, { text: readText(`${from}/${name}`) })
   }
   copyFolder('packaging/systemd', 'systemd')
-  for (const name of ['icinga2', 'nagios', 'nrpe', 'sudoers.d', 'without-binary'])
+  for (const name of ['icinga2', 'icinga-director', 'nagios', 'nrpe', 'sudoers.d', 'without-binary'])
     copyFolder(`nagios-cfg/${name}`, name)
   stage(content, join(work, folder))
   const name = `${folder}.tar.xz`

@@ -4,7 +4,7 @@ import { useCheapKeyExchange } from '../support/booted-ssh.ts'
 import { makeHostPackage } from '../support/host-package.ts'
 import { type Host, hideLoad } from '../support/hosts/host.ts'
 import { Network } from '../support/hosts/network.ts'
-import { type BootedHost, bootNeeds, systemd } from '../support/hosts/systemd.ts'
+import { type BootedHost, type BootOptions, bootNeeds, systemd } from '../support/hosts/systemd.ts'
 import { bootWithIpvs } from '../support/hosts/systemd-guest.ts'
 import type { NeedName } from '../support/requirements.ts'
 import { until } from '../support/until.ts'
@@ -30,13 +30,14 @@ const plan = {
   web2: '192.0.2.22',
 } as const
 
-export async function makeLvsCluster(): Promise<LvsCluster> {
+/** @param monitorOptions may give the monitoring host another root, or install our package there */
+export async function makeLvsCluster(monitorOptions: BootOptions = { isStock: true }): Promise<LvsCluster> {
   await using stack = new AsyncDisposableStack()
   const network = stack.use(new Network(systemd, plan))
   const boot = (name: keyof typeof plan): Promise<BootedHost> => network.boot(name, { isStock: true })
   const [{ deb }, monitor, ...realServers] = await Promise.all([
     makeHostPackage(),
-    boot('monitor'),
+    network.boot('monitor', monitorOptions),
     boot('web1'),
     boot('web2'),
   ])

@@ -6,9 +6,11 @@ import { findProgram } from '../../lib/probe/programs/command.ts'
 import { findNode, hasNode } from '../../scripts/build/node-runtime.ts'
 import { buildGuest, isBuilt } from '../lab/machine/build.ts'
 import { downloadBackEnds, hasBackEnds, librariesOfBackEnds } from './back-end-files.ts'
-import { downloadKubernetes, hasGalleryRoot, hasKubernetes, makeGalleryRoot } from './gallery-root.ts'
+import { type ExtendedRoot, hasExtendedRoot, makeExtendedRoot } from './extended-root.ts'
+import { downloadKubernetes, gallery, hasKubernetes } from './gallery-root.ts'
 import { downloadHabetsArping, habetsArping } from './habets-arping.ts'
 import { hasHostRoot, makeHostRoot } from './host-root.ts'
+import { icingaDirectorRootOf } from './icinga-director-root.ts'
 import { downloadNpm, hasNpmDownloads } from './npm-downloads.ts'
 import { isTemplateComplete, makeTemplate } from './root-template.ts'
 import { defaultSystem, type System } from './systems.ts'
@@ -136,11 +138,9 @@ export const requirements = {
   hostRoot: hostRoot(defaultSystem),
   debian11: hostRoot('debian-11'),
   debian13: hostRoot('debian-13'),
-  galleryRoot: {
-    met: hasGalleryRoot,
-    packages: [...bootstrappers, 'openssh-client'],
-    download: makeGalleryRoot,
-  },
+  galleryRoot: extendedRoot(gallery),
+  icingaDirector12: extendedRoot(icingaDirectorRootOf('debian-12')),
+  icingaDirector13: extendedRoot(icingaDirectorRootOf('debian-13')),
   kubernetes: { met: hasKubernetes, download: downloadKubernetes },
   npm: { met: hasNpmDownloads, packages: ['git'], download: downloadNpm },
   lab: {
@@ -173,6 +173,8 @@ export const requirementsOfTier: Readonly<Record<string, readonly NeedName[]>> =
         'packagers',
         'debian11',
         'galleryRoot',
+        'icingaDirector12',
+        'icingaDirector13',
         'kubernetes',
         'ldirectord',
       ].includes(name),
@@ -210,6 +212,14 @@ function hostRoot(system: System): Requirement {
     met: () => hasHostRoot(system),
     packages: [...bootstrappers, 'openssh-client'],
     download: () => makeHostRoot(system),
+  }
+}
+
+function extendedRoot(root: ExtendedRoot): Requirement {
+  return {
+    ...hostRoot(root.system),
+    met: () => hasExtendedRoot(root),
+    download: () => makeExtendedRoot(root),
   }
 }
 

@@ -20,7 +20,7 @@ export const bootNeeds: readonly NeedName[] = ['netns', 'nspawn', 'cgroups', 'ho
 /** A test reaches this limit in seconds only if something is wrong, however busy the machine is. */
 const patience: number = 300
 
-interface BootOptions {
+export interface BootOptions {
   /** A test on Debian 11 or 13 also needs `debian11` or `debian13`. */
   readonly system?: System
   /** Another root of this system, with more packages. */
