@@ -59,7 +59,8 @@ export function makeCommand(service: Service): Command {
 
 function makeArguments(service: Service, name: string, option: Option): [key: string, Argument][] {
   const [key, variable] = [`--${name}`, variableOf(service, name)]
-  const macro = service.serviceOnly?.includes(name) ? `$service.vars.${variable}$` : `$${variable}$`
+  const isServiceOnly = service.serviceOnly?.includes(name) ?? false
+  const macro = isServiceOnly ? `$service.vars.${variable}$` : `$${variable}$`
   const description = helpOf(option).replaceAll('$', '$$$$')
   if (option.type === 'flag' || option.type === 'count') return [[key, { set_if: macro, description }]]
   if (option.type === 'maybe') {
@@ -72,7 +73,10 @@ function makeArguments(service: Service, name: string, option: Option): [key: st
     ]
   }
   const value = name === service.address ? addressOr(macro) : macro
-  return [[key, { value, ...(option.type === 'many' && { repeat_key: true }), description }]]
+  // Icinga would pass an empty value if the service lacks the variable.
+  const condition =
+    isServiceOnly && ({ set_if: `bool(macro("${macro}"))`, set_if_format: 'expression' } as const)
+  return [[key, { value, ...condition, ...(option.type === 'many' && { repeat_key: true }), description }]]
 }
 
 /**

@@ -128,6 +128,17 @@ for (const { version, system, needs, file, copies } of variants)
       expect(results['nowhere!nrpe']?.output).toContain('The host has no address.')
     })
 
+    test('only a service can replace the IPVS table with a file', { timeout }, async () => {
+      await master.create('host', 'lvs1', { imports: ['site'], vars: { lvs_ipvs_drift_table: '/of/host' } })
+      const service = { host: 'lvs1', imports: ['LVS IPVS table'], use_agent: false }
+      await master.create('service', 'kernel', service)
+      await master.create('service', 'copy', { ...service, vars: { lvs_ipvs_drift_table: '/of/service' } })
+      expect(await master.deploy()).toBeUndefined()
+      const results = await master.checkAll()
+      expect(results['lvs1!kernel']?.argv).toEqual([])
+      expect(results['lvs1!copy']?.argv).toEqual(['--table', '/of/service'])
+    })
+
     test('the form of a real server requires its VIP and its port', { timeout }, async () => {
       await master.create('host', 'web1', { imports: ['site', 'LVS real server host'] })
       const form: string = await master.readPage('host/edit', 'name=web1')
