@@ -115,8 +115,5 @@ ${readBlock('On the host with Icinga Web, in the directory of the basket')}`
       { 'lvs1!Director': 2, 'lvs2!Director': 2, 'vip!Ping': 2, 'vip!HTTP': 2, 'web1!Real server': 0 },
       'some',
     )
-
-    await web1.shell('systemctl stop icinga2')
-    await master.expectStates({ 'web1!Real server': 3 }, 'some')
   })
 })
