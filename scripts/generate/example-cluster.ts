@@ -1,11 +1,14 @@
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { DirectorSource } from '../../lib/cluster/site/file/directors.ts'
 import { readSiteFile } from '../../lib/cluster/site/file/read-cluster.ts'
 import { readCopy } from '../../lib/cluster/site/file/read-copy.ts'
 import { refuseSkipped } from '../../lib/cluster/site/file/read-site.ts'
-import type { Site, SiteDirector } from '../../lib/cluster/site/file/site.ts'
+import { emptySite, type Site, type SiteDirector } from '../../lib/cluster/site/file/site.ts'
 import { siteFolder } from '../../lib/cluster/site/file/site-folder.ts'
 import type { Checks } from '../../lib/cluster/site/options/call.ts'
+import { renderClassicFiles } from '../../lib/commands/objects/classic/files.ts'
+import { toClassicSite } from '../../lib/commands/objects/classic/options.ts'
 import { planObjects } from '../../lib/commands/objects/plan-objects.ts'
 import { withHeader } from '../../lib/commands/objects/publish/header.ts'
 import { renderFiles } from '../../lib/commands/objects/write/render.ts'
@@ -35,11 +38,34 @@ export async function renderExampleCluster(all: readonly Check[]): Promise<[path
   })
 }
 
+/** The copies of keepalived.conf in nagios-cfg/classic/, and the files that `lvs-checks objects --classic` writes for them. */
+export async function renderClassicCluster(all: readonly Check[]): Promise<[path: string, text: string][]> {
+  const folder = 'nagios-cfg/classic'
+  const checks: Checks = new Map(all.map(each => [each.name, each]))
+  const site: Site = toClassicSite({ ...emptySite, monitoring: ['192.0.2.100'] }, 'debian')
+  const names: string[] = ['lvs1', 'lvs2']
+  const sources: DirectorSource[] = await Promise.all(names.map(name => readDirector({ name })))
+  const written = (['nagios', 'icinga2'] as const).flatMap(format => {
+    const plan = planObjects(format, { site, sources }, undefined, checks)
+    const files = renderClassicFiles(format, plan, site, checks)
+    const publication = { folder, cluster: site.cluster, format, files }
+    return files.map((file): [string, string] => [join(folder, file.path), withHeader(file, publication)])
+  })
+  const copies = names.map((name): [string, string] => [
+    `${folder}/keepalived/${name}.conf`,
+    readFileSync(locateConfig(name), 'utf8'),
+  ])
+  return [...copies, ...written]
+}
+
+function locateConfig(director: string | undefined): string {
+  return join(root, `test/scenarios/shapes/dr-handbook/${director}.conf`)
+}
+
 /** The lab plays the same cluster, so its files replace the answers of the directors. */
 async function readDirector(given: SiteDirector): Promise<DirectorSource> {
-  const path: string = join(root, `test/scenarios/shapes/dr-handbook/${given.name}.conf`)
   const deadline = startDeadline(60, new AbortController().signal)
-  const copy = await readCopy(path, given, world, deadline).finally(deadline.stop)
+  const copy = await readCopy(locateConfig(given.name), given, world, deadline).finally(deadline.stop)
   if (!copy.ok) throw new Error(copy.text)
   return { given, copy: copy.value, model: copy.value.model }
 }

@@ -120,10 +120,13 @@ async function adviseAddresses(
     const value = { ...sources[at]?.given, name, address: found[at]?.ok ? address : 'ADDRESS' }
     return `- ${flow(value)}`
   })
+  const shortcut: string = sources.every(({ copy }) => copy)
+    ? '. Without a site file, name each copy as ADDRESS=FILE'
+    : ''
   return [
     {
       section: 'directors',
-      why: 'Write the address of each director. Its name has none on this host',
+      why: `Write the address of each director. Its name has none on this host${shortcut}`,
       lines,
     },
   ]

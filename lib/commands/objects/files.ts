@@ -24,8 +24,12 @@ export interface GeneratedFile {
   /** Relative to the folder that the files are written to. */
   readonly path: string
   readonly text: string
+  /** Default: that of its publication. */
+  readonly format?: Format
   /** Default: that of the file it replaces, or 0644. */
   readonly mode?: number
   /** True for a file that is the same for every cluster: any run may write it, none removes it. */
   readonly isShared?: boolean
+  /** True for a file that the user maintains by hand after it was generated. */
+  readonly isEditable?: boolean
 }

@@ -7,7 +7,10 @@ import { formatSummaries, objectsOptions } from './options.ts'
 function listExamples(family: Family | undefined): Record<string, string> {
   const { folder } = systems[family ?? 'debian'].nagios
   return {
-    'lvs-checks objects nagios lvs1.conf lvs2.conf': 'Print the objects for a pair of directors.',
+    'lvs-checks objects nagios --classic lvs1.conf lvs2.conf --monitoring 192.0.2.100 -o lvs':
+      'Write the six checks and their NRPE files to lvs/, and print the remaining steps.',
+    'lvs-checks objects nagios lvs1.conf lvs2.conf':
+      'Print all objects, with the cluster checks. These keep reading both copies.',
     'lvs-checks objects icinga2 --site shop.yaml -o /etc/icinga2/conf.d':
       'Verify them together with your configuration, then write them.',
     [`lvs-checks objects nagios --site shop.yaml -o ${folder} --check`]:
@@ -30,7 +33,8 @@ export function objectsHelp(family: Family | undefined): string {
       ...Object.entries(formatSummaries).flatMap(([name, about]) => columns(`  ${name}`, about)),
       ...renderSections(objectsOptions, ''),
       '',
-      'Every step:                lvs-checks docs guide',
+      'The six checks:            lvs-checks docs classic',
+      'The cluster checks:        lvs-checks docs guide',
       'An example of a site file: lvs-checks docs site-file',
       'Metrics and alerts:        lvs-checks docs prometheus',
     ],

@@ -1,3 +1,4 @@
+import { mkdirSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { nameInCache } from '../../cluster/look/last-known.ts'
 import type { Copy, DirectorSource } from '../../cluster/site/file/directors.ts'
@@ -7,7 +8,7 @@ import type { Site } from '../../cluster/site/file/site.ts'
 import { siteFolder } from '../../cluster/site/file/site-folder.ts'
 import { type Call, writeOption } from '../../cluster/site/options/call.ts'
 import { monitoringSystems } from '../../cluster/site/options/monitored.ts'
-import { Refusal, refuseWithoutDirector } from '../../cluster/site/options/refusal.ts'
+import { Refusal, refuseAfter, refuseWithoutDirector } from '../../cluster/site/options/refusal.ts'
 import { expandWords, siteEnding } from '../../cluster/site/options/typed-words.ts'
 import type { Plan } from '../../cluster/site/plan/plan.ts'
 import { fix, look } from '../../core/action.ts'
@@ -16,6 +17,7 @@ import { advise } from '../../core/nearest.ts'
 import { renderText } from '../../core/render.ts'
 import { quoteWords } from '../../core/shell-word.ts'
 import { exitCodes } from '../../core/state.ts'
+import { type Family, systems } from '../../core/systems.ts'
 import { quote } from '../../core/text.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import { openStored } from '../../probe/files/stored-file.ts'
@@ -25,6 +27,9 @@ import { asksFor, parseOptions } from '../../runtime/cli/parse.ts'
 import { startDeadline } from '../../runtime/clock.ts'
 import type { Result, Surroundings } from '../../runtime/run.ts'
 import { renderAdvice, renderNotes } from './advice.ts'
+import { renderClassicFiles } from './classic/files.ts'
+import { toClassicSite, validateClassicOptions } from './classic/options.ts'
+import { describeSteps } from './classic/steps.ts'
 import { describePlan, inspectFiles, publishFiles } from './describe.ts'
 import { type Format, formats, isForMetrics, type MetricsFormat } from './files.ts'
 import { objectsHelp } from './help.ts'
@@ -51,7 +56,8 @@ export async function runObjects(
   signal: Signal,
   program: ObjectsSurroundings,
 ): Promise<Result> {
-  const [format, ...rest] = words
+  const [word, ...rest] = words
+  const format = word === 'naemon' ? 'nagios' : word
   if (format === undefined || asksFor(objectsOptions, words, 'help'))
     return { exitCode: exitCodes.UNKNOWN, stdout: objectsHelp((await program.probes.thisHost()).family) }
   try {
@@ -82,6 +88,7 @@ function isFormat(word: string): word is Format {
 }
 
 function validateOptions(format: Format, options: ObjectsOptions): void {
+  if (options.classic) validateClassicOptions(format, options)
   if (options.check && options.out === undefined) throw new Refusal('--check requires -o DIR')
   if (options.check && options.remove) throw new Refusal('--check and --remove exclude each other')
   if (options['textfile-folder'] !== undefined && format !== 'prometheus')
@@ -136,24 +143,39 @@ async function makeObjects(
   program: ObjectsSurroundings,
   deadline: Deadline,
 ): Promise<Result> {
-  const { out, check, main, verify, replace } = options
+  const { out, check, main, verify, replace, classic, monitoring } = options
   const { site: asked, sources, notes } = await findSources(format, options, program.probes, deadline)
   const earlier = readEarlier({ folder: out, main, cluster: asked.cluster, format })
   const chosen = chooseTransport(format, asked, options.ssh, earlier)
-  const site: Site = { ...asked, transport: chosen.transport }
+  const given: Site = {
+    ...asked,
+    transport: chosen.transport,
+    monitoring: monitoring.length > 0 ? [...monitoring] : asked.monitoring,
+    system: options.system ?? asked.system,
+  }
+  const family: Family = (await program.probes.thisHost()).family ?? 'debian'
+  const site: Site = classic ? toClassicSite(given, family) : given
   const copies = sources.flatMap(({ given, copy, description }) =>
     copy && !description ? { given, ...copy } : [],
   )
   if (!options.anyway) for (const copy of copies) await refuseFaulty(copy, program, deadline)
   const checks = new Map(program.checks.map(each => [each.name, each]))
   const clusterOptions = findFiles(options, sources)
-  const plan: Plan = planObjects(format, { site, sources }, clusterOptions, checks, earlier.hosts)
-  const files = renderFiles(format, plan, site, checks, earlier.needsCommand)
+  const plan: Plan = planObjects(
+    format,
+    { site, sources },
+    classic ? undefined : clusterOptions,
+    checks,
+    earlier.hosts,
+  )
+  const files = classic
+    ? renderClassicFiles(format, plan, site, checks)
+    : renderFiles(format, plan, site, checks, earlier.needsCommand)
   const publication = { folder: out ?? '', cluster: site.cluster, format, files, main }
   const remarks = renderNotes([
     ...notes,
     ...plan.notes,
-    ...chosen.notes,
+    ...(classic ? [] : chosen.notes),
     ...describeRespelledHosts(plan, earlier),
   ])
   const contents: string = describePlan(plan)
@@ -162,14 +184,24 @@ async function makeObjects(
   const advice = remarks + (await renderAdvice(planned, program.probes, deadline))
   if (out === undefined)
     return { exitCode: exitCodes.OK, stdout: files.map(({ text }) => text).join('\n'), stderr: advice }
+  if (classic) makeDirectory(out)
   const result = show(await publishFiles(publication, contents, { verify, replace }, deadline), program)
   if (result.exitCode !== exitCodes.OK) return result
+  if (classic) return append(result, advice + describeSteps(plan, site, publication, systems[family]))
   const system = monitoringSystems.find(each => each === format)
   if (system === undefined) return append(result, advice)
   const file = openStored('objectsCommand', nameInCache(options, site.cluster, system), program.probes)
   await file.save(writeCommand(system, options, sources))
   const note: string = file.failure ? `note: alarms cannot show this command: ${file.failure.text}\n` : ''
   return append(result, advice + note)
+}
+
+function makeDirectory(path: string): void {
+  try {
+    mkdirSync(path, { recursive: true })
+  } catch (error) {
+    throw refuseAfter('create', path, error)
+  }
 }
 
 function append(result: Result, text: string): Result {

@@ -1,6 +1,8 @@
+import { doubtText, network } from '../../cluster/site/file/site-values.ts'
 import { commandTimeout, directorsOptions, helpOption } from '../../cluster/site/options/directors-options.ts'
-import { flag, type Kind, single, type Values } from '../../runtime/cli/option.ts'
-import { file } from '../../runtime/cli/option-types.ts'
+import { families } from '../../core/systems.ts'
+import { flag, type Kind, many, single, type Values } from '../../runtime/cli/option.ts'
+import { choice, file } from '../../runtime/cli/option-types.ts'
 import { type Format, usualTextfileFolder } from './files.ts'
 
 /** A unit of systemd contains it in several places, each with its own rules for quotes. */
@@ -9,6 +11,13 @@ const plainFolder: Kind<string> = {
   expected: 'a full path of letters, digits and _ . + -',
   example: '/var/lib/node_exporter/textfile_collector',
   parse: value => (/^\/[\w./+-]+$/.test(value) ? value : undefined),
+}
+
+const allowedHost: Kind<string> = {
+  placeholder: 'ADDRESS',
+  expected: 'an address, a network or a host name',
+  example: '192.0.2.100',
+  parse: value => (network.safeParse(value).success && !doubtText('network', value) ? value : undefined),
 }
 
 export const objectsOptions = {
@@ -24,6 +33,21 @@ export const objectsOptions = {
   anyway: flag({
     help: 'Continue if check_keepalived_config is CRITICAL for a copy. Whatever keepalived ignores is then not monitored.',
     section: 'Cluster',
+  }),
+  classic: flag({
+    help: 'Write only the six checks, as services that notify by themselves, and the NRPE file of each host. You may edit the files.',
+    section: 'Output',
+    since: '0.14.0',
+  }),
+  monitoring: many(allowedHost, {
+    help: 'Address of the monitoring host, which NRPE must allow. Default: monitoring in the site file.',
+    section: 'Agents',
+    since: '0.14.0',
+  }),
+  system: single(choice(...families), {
+    help: 'Distribution family of the directors and real servers. Default: system in the site file. With --classic: that of this host.',
+    section: 'Agents',
+    since: '0.14.0',
   }),
   out: single(
     { ...file, placeholder: 'DIR' },
@@ -61,7 +85,7 @@ export type ObjectsOptions = Values<typeof objectsOptions>
 
 /** For the help, the man page and shell completion. */
 export const formatSummaries: Readonly<Record<Format, string>> = {
-  nagios: 'hosts, services, groups, dependencies and commands for Nagios Core',
+  nagios: 'hosts, services, groups, dependencies and commands for Nagios Core; naemon is another name',
   icinga2: 'the same for Icinga 2, with a zone for satellites if the site file names some',
   nrpe: 'commands for the NRPE agents, one file for each director and real server',
   sudoers: 'a file for /etc/sudoers.d with the commands that the agents run as root',

@@ -5,25 +5,27 @@ import { monitoringSystems, writeGenerated } from '../../cluster/site/options/mo
 import { makePlan } from '../../cluster/site/plan/make-plan.ts'
 import type { Plan } from '../../cluster/site/plan/plan.ts'
 import { describeCluster } from '../../cluster/site/plan/plan-layout.ts'
+import { reducePlan } from './classic/plan.ts'
 import type { Format } from './files.ts'
 import { validatePlan } from './validate-plan.ts'
 import { watchConfiguration } from './watch-configuration.ts'
 
 /**
  * The hosts and services that the files of a format contain.
- * @param files the options with which check_lvs_cluster finds the same cluster
+ * @param files the options with which check_lvs_cluster finds the same cluster; undefined for only the six checks
  * @param earlierHosts the names in the files of an earlier run
  * @throws Refusal
  */
 export function planObjects(
   format: Format,
   { site, sources }: { readonly site: Site; readonly sources: readonly DirectorSource[] },
-  files: Call['options'],
+  files: Call['options'] | undefined,
   checks: Checks,
   earlierHosts?: ReadonlySet<string>,
 ): Plan {
   const plan: Plan = makePlan(sources, site, files, earlierHosts)
   validatePlan(plan, site, checks)
+  if (files === undefined) return reducePlan(plan, site)
   const system = monitoringSystems.find(each => each === format)
   return system === undefined
     ? plan

@@ -76,8 +76,13 @@ function findNeededCommands(texts: readonly string[], format: keyof typeof synta
   const { definition, use, printed } = syntax[format]
   const find = (pattern: RegExp, where: readonly string[]): Set<string | undefined> =>
     new Set(where.flatMap(text => [...text.matchAll(pattern)].map(([, name]) => name)))
+  // No run replaces a file that the user maintains.
+  const isGenerated = (text: string): boolean => {
+    const header = readHeader(text)
+    return header === undefined ? printed.test(text) : !header.isEditable
+  }
   const { generated = [], others = [] } = Object.groupBy(texts, text =>
-    readHeader(text) !== undefined || printed.test(text) ? 'generated' : 'others',
+    isGenerated(text) ? 'generated' : 'others',
   )
   const needed = find(definition, generated).union(find(use, texts)).difference(find(definition, others))
   return name => needed.has(name)

@@ -11,20 +11,23 @@ interface Header {
   readonly path: string
   /** False if somebody has changed or cut the file. */
   readonly isIntact: boolean
+  readonly isEditable: boolean
 }
 
 /** These two lines mark our files. Files of earlier versions have them too, so their words must not change. */
 const first =
-  /^(?:#|\/\/) Made by lvs-checks objects for (?:the cluster (.*)|every cluster) \((nagios|icinga2|nrpe|sudoers|prometheus|grafana)\): change the site file, not this one\.$/
+  /^(?:#|\/\/) Made by lvs-checks objects for (?:the cluster (.*)|every cluster) \((nagios|icinga2|nrpe|sudoers|prometheus|grafana)\): (?:change the site file, not this one|(you may edit it))\.$/
 const second = /^(?:#|\/\/) sha256 ([0-9a-f]{64}) (.*)$/
 /** JSON has no comments, so its first key contains both lines. */
 const inJson = /^\{ "__generated": \["([^"\n]*)","([^"\n]*)"\],/
 
 /** The text of a file below its header. */
-export function withHeader(file: GeneratedFile, { cluster, format }: Publication): string {
+export function withHeader(file: GeneratedFile, { cluster, format: usual }: Publication): string {
+  const { format = usual } = file
   const { comment } = formats[format]
   const owner = ownerOf(file.isShared === true ? undefined : cluster, format)
-  const line = `${comment} Made by lvs-checks objects for ${owner}: change the site file, not this one.`
+  const advice: string = file.isEditable ? 'you may edit it' : 'change the site file, not this one'
+  const line = `${comment} Made by lvs-checks objects for ${owner}: ${advice}.`
   const next = `${comment} sha256 ${checksum(line, file.path, file.text)} ${file.path}`
   if (!file.path.endsWith('.json')) return `${line}\n${next}\n${file.text}`
   return `{ "__generated": ${JSON.stringify([line, next])},${file.text.slice(1)}`
@@ -34,11 +37,17 @@ export function withHeader(file: GeneratedFile, { cluster, format }: Publication
 export function readHeader(content: string): Header | undefined {
   const text = content.replace(inJson, '$1\n$2\n{')
   const [line = '', next = ''] = text.split('\n', 2)
-  const [, cluster, format] = first.exec(line) ?? []
+  const [, cluster, format, editable] = first.exec(line) ?? []
   if (format === undefined) return undefined
   const [, sum, path = ''] = second.exec(next) ?? []
   const rest = text.slice(line.length + next.length + 2)
-  return { cluster, format, path, isIntact: sum === checksum(line, path, rest) }
+  return {
+    cluster,
+    format,
+    path,
+    isIntact: sum === checksum(line, path, rest),
+    isEditable: editable !== undefined,
+  }
 }
 
 /** `the cluster shop (nagios)` */

@@ -80,8 +80,9 @@ function blameCopies(error: unknown, { copies }: Survey): never {
   throw new Refusal(error.message, hint, error.details)
 }
 
-/** A module is loaded only if its monitoring system is asked. */
+/** A module is loaded only if its monitoring system is asked. The user installs and verifies editable files. */
 async function verify(candidate: Candidate): Promise<Verification> {
+  if (candidate.publication.files.some(({ isEditable }) => isEditable)) return { kind: 'unasked' }
   switch (candidate.publication.format) {
     case 'nagios':
       return (await import('./verify-nagios.ts')).verifyNagios(candidate)

@@ -2,6 +2,7 @@ import { type BigIntStats, type Dirent, existsSync, lstatSync, readdirSync } fro
 import { dirname, extname, join, relative } from 'node:path'
 import { quotePath, Refusal } from '../../../cluster/site/options/refusal.ts'
 import { fix } from '../../../core/action.ts'
+import { unique } from '../../../core/lists.ts'
 import { readFile } from '../../../probe/files/file.ts'
 import { type Format, formats, type GeneratedFile } from '../files.ts'
 import { ownerOf, readHeader, withHeader } from './header.ts'
@@ -90,11 +91,12 @@ function compare(
 /** A run only replaces files that lvs-checks objects has made in this place for the same cluster and format. */
 function refuseForeign(
   old: string,
-  { path, isShared }: GeneratedFile,
-  { cluster, format }: Publication,
+  file: GeneratedFile,
+  { cluster, format: usual }: Publication,
   { replace = false }: PublishSettings,
   place: string,
 ): void {
+  const { path, isShared, format = usual } = file
   const name = quotePath(place)
   const header = readHeader(old)
   if (header === undefined)
@@ -109,7 +111,11 @@ function refuseForeign(
   if (header.isIntact)
     throw new Refusal(`${name} is a copy of ${header.path}`, [fix('Replace it: use --replace')])
   throw new Refusal(`${name} was changed by hand`, [
-    fix('Copy your changes to the site file, then use --replace'),
+    fix(
+      header.isEditable
+        ? 'Use another folder and compare the files, or use --replace'
+        : 'Copy your changes to the site file, then use --replace',
+    ),
   ])
 }
 
@@ -137,12 +143,14 @@ function findObsolete(
   let hasOtherCluster: boolean = false
   const made = new Set(files.map(({ path }) => join(folder, path)))
   const found = listFiles(folder)
+  const ownFormats: Format[] = unique([format, ...files.flatMap(each => each.format ?? [])])
   for (const path of found) {
-    if (made.has(path) || extname(path) !== formats[format].extension) continue
+    const fitting: string[] = ownFormats.filter(each => formats[each].extension === extname(path))
+    if (made.has(path) || fitting.length === 0) continue
     const stamp = stampOf(statFile(path))
     const text = readText(path)
     const header = readHeader(text)
-    if (header?.format !== format) continue
+    if (header === undefined || !fitting.includes(header.format)) continue
     if (header.cluster !== undefined && header.cluster !== cluster) {
       hasOtherCluster = true
       if (listHosts(text, format).some(host => hosts.has(host)))

@@ -39,15 +39,26 @@ export function renderSomeIcingaCommands(
   isNeeded: (name: string) => boolean,
 ): string[] {
   const nameOf = (name: string): string => (name === serveTemplate ? ownCommandName(name) : name)
-  const isUndefined = `!get_templates(CheckCommand).any(each => each.name == ${icingaString(serveTemplate)})`
   return checks.flatMap(check =>
     check.modes
       .filter(mode => isNeeded(icingaCommandName(check, mode.flag)))
-      .map(mode => `if (${isUndefined}) {\n${renderCommand(check, mode, nameOf)}}\n`),
+      .map(mode => unlessPackaged(renderCommand(check, mode, nameOf))),
   )
 }
 
-function renderCommand(check: Check, mode: AnyMode, nameOf: (name: string) => string): string {
+/** The same commands and variables in the style of Icinga's template library. They always start the plugin. */
+export function renderPlainIcingaCommands(checks: readonly Check[]): string {
+  const commands = checks.flatMap(check => check.modes.map(mode => renderCommand(check, mode)))
+  return `// Icinga skips this file if the package has defined the same commands.\n${unlessPackaged(`\n${commands.join('\n')}`)}`
+}
+
+function unlessPackaged(commands: string): string {
+  return `if (!get_templates(CheckCommand).any(each => each.name == ${icingaString(serveTemplate)})) {\n${commands}}\n`
+}
+
+/** @param nameOf gives the names of the command and of the template for `lvs-checks serve`. Without it, the command is plain. */
+function renderCommand(check: Check, mode: AnyMode, nameOf?: (name: string) => string): string {
+  const name: string = icingaCommandName(check, mode.flag)
   const flags: string[] = modeWordsOf(check, mode).map(icingaString)
   const words = [`PluginDir + ${icingaString(`/${check.name}`)}`, ...flags]
   const table: Table = { ...mode.options, ...commonOptionsBeside([mode]) }
@@ -55,10 +66,18 @@ function renderCommand(check: Check, mode: AnyMode, nameOf: (name: string) => st
   const variableOf = (name: string): string => icingaVariable(check, mode.flag, name)
   // Only these checks look at the address of their host. The others look at the machine that they run on.
   const address = check.name.startsWith('check_vip_') ? addressOption(mode.options) : undefined
+  const forServe: string[] = [
+    '',
+    `  vars.ifw_api_command = ${icingaString(check.name)}`,
+    '  vars.ifw_api_arguments = {',
+    ...flags.map(flag => `    ${flag} = { set_if = true }`),
+    ...options.flatMap(([name, option]) => renderApiArgument(name, option, variableOf(name))),
+    '  }',
+  ]
   return [
     ...describeCommand(check, mode, address !== undefined).map(line => `// ${line}.`),
-    `object CheckCommand ${icingaString(nameOf(icingaCommandName(check, mode.flag)))} {`,
-    `  import ${icingaString(nameOf(serveTemplate))}`,
+    `object CheckCommand ${icingaString(nameOf?.(name) ?? name)} {`,
+    `  import ${icingaString(nameOf?.(serveTemplate) ?? 'plugin-check-command')}`,
     ...(address === undefined ? [] : ['  import "ipv4-or-ipv6"']),
     '',
     `  command = [ ${words.join(', ')} ]`,
@@ -67,12 +86,7 @@ function renderCommand(check: Check, mode: AnyMode, nameOf: (name: string) => st
     '  arguments = {',
     ...options.flatMap(([name, option]) => renderArgument(name, option, variableOf(name))),
     '  }',
-    '',
-    `  vars.ifw_api_command = ${icingaString(check.name)}`,
-    '  vars.ifw_api_arguments = {',
-    ...flags.map(flag => `    ${flag} = { set_if = true }`),
-    ...options.flatMap(([name, option]) => renderApiArgument(name, option, variableOf(name))),
-    '  }',
+    ...(nameOf === undefined ? [] : forServe),
     ...(address === undefined ? [] : ['', `  vars.${variableOf(address)} = "$check_address$"`]),
     '}',
     '',

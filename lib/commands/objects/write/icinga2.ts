@@ -4,6 +4,7 @@ import { type Call, type Checks, checkOf } from '../../../cluster/site/options/c
 import { type Sharing, writeSharing } from '../../../cluster/site/options/sharing.ts'
 import type { Plan, PlanHost, PlanService } from '../../../cluster/site/plan/plan.ts'
 import { familyOf } from '../../../core/address.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
 import { namesOf } from '../../../core/lists.ts'
 import { icingaCommandName, icingaVariable, icingaVariables, ownCommandName } from './command-names.ts'
 import { icingaString, macroFree } from './escape.ts'
@@ -17,6 +18,7 @@ import {
 import { assign, literal, object, variable } from './icinga2-syntax.ts'
 import { renderHandover, renderMemory } from './icinga2-zone.ts'
 import { listMailContacts } from './mail-contacts.ts'
+import { splitAddress } from './nagios-commands.ts'
 import { chooseCalls } from './relay.ts'
 
 /** The objects of a cluster for Icinga 2.12 and later: in older versions, a VIP would keep quiet if one director is down. */
@@ -26,11 +28,11 @@ export function renderIcinga2(plan: Plan, site: Site, checks: Checks): string {
   const callOf = chooseCalls(plan, site, checks)
   return [
     ...(site.icinga2 === undefined ? renderMailContacts(site) : []),
-    ...renderTemplates(site),
+    ...renderTemplates(site, `lvs-${site.cluster}`),
     ...plan.groups.map(({ kind, name, alias }) =>
       object(kind === 'hosts' ? 'HostGroup' : 'ServiceGroup', name, [assign('display_name', alias)]),
     ),
-    ...hosts.map(host => renderHost(host, site, checks)),
+    ...renderHosts(hosts, `lvs-${site.cluster}`, checks, ownCommandName),
     ...plan.services.map(service =>
       renderService({ ...service, call: callOf(service) }, narrowToHost(service.host, site), checks),
     ),
@@ -105,11 +107,12 @@ export function renderMailContacts(site: Site): string[] {
   return listMailContacts(site).map(({ name, address }) => object('User', name, [assign('email', address)]))
 }
 
-function renderTemplates({ check, contacts, templates, cluster, alarms }: Site): string[] {
+/** The templates PREFIX-host and PREFIX-service. */
+export function renderTemplates({ check, contacts, templates, alarms }: Site, prefix: string): string[] {
   const template = (type: 'Host' | 'Service', own: readonly string[]) =>
     object(
       type,
-      `lvs-${cluster}-${type.toLowerCase()}`,
+      `${prefix}-${type.toLowerCase()}`,
       [
         ...own.map(name => `import ${icingaString(name)}`),
         `check_interval = ${check.interval}s`,
@@ -129,13 +132,46 @@ function renderTemplates({ check, contacts, templates, cluster, alarms }: Site):
   return [template('Host', templates.host), template('Service', templates.service)]
 }
 
-function renderHost(host: PlanHost, { cluster }: Site, checks: Checks): string {
+/**
+ * The hosts, and a CheckCommand for each kind of host check. The options of a host check belong to its command, because
+ * each service inherits the variables of its host: with the address, a user's own `lvs_director` would only be a ping.
+ * @param nameOf changes the usual name of a command
+ */
+export function renderHosts(
+  hosts: readonly PlanHost[],
+  prefix: string,
+  checks: Checks,
+  nameOf = (name: string) => name,
+): string[] {
+  const renderHostCheck = ({ call }: PlanHost): string[] => {
+    const check = checkOf(call, checks)
+    const { address, rest } = splitAddress(call, check)
+    return [
+      `import ${icingaString(nameOf(icingaCommandName(check, call.mode)))}`,
+      'import "ipv4-or-ipv6"',
+      assign(`vars.${icingaVariable(check, call.mode, address)}`, '$check_address$'),
+      ...renderVariables(rest, checks),
+    ]
+  }
+  const kinds = new Set<string>()
+  return groupAlike(hosts, host => renderHostCheck(host).join()).flatMap(alike => {
+    const [{ kind, name }] = alike
+    const command = `${prefix}-${kind.toLowerCase().replace(' ', '')}-alive${kinds.has(kind) ? `-${name}` : ''}`
+    kinds.add(kind)
+    return [
+      object('CheckCommand', command, renderHostCheck(alike[0])),
+      ...alike.map(host => renderHost(host, prefix, command)),
+    ]
+  })
+}
+
+export function renderHost(host: PlanHost, prefix: string, command: string): string {
   return object('Host', host.name, [
-    `import ${icingaString(`lvs-${cluster}-host`)}`,
+    `import ${icingaString(`${prefix}-host`)}`,
     assign('display_name', host.alias),
     assign(familyOf(host.address) === 6 ? 'address6' : 'address', host.address),
-    assign('groups', host.groups),
-    ...renderCall(host.call, checks),
+    ...(host.groups.length === 0 ? [] : [assign('groups', host.groups)]),
+    assign('check_command', command),
   ])
 }
 
@@ -146,7 +182,7 @@ function renderService(
   checks: Checks,
   more: readonly string[] = [],
 ): string {
-  const { host, name, groups, call, command, interval, retry, attempts, shared, notes, notesUrl } = service
+  const { host, name, groups, call, command, interval, retry, attempts, shared } = service
   return object('Service', name, [
     `import ${icingaString(`lvs-${cluster}-service`)}`,
     assign('host_name', host),
@@ -156,18 +192,28 @@ function renderService(
     ...(interval === undefined ? [] : [`check_interval = ${interval}s`]),
     ...(retry === undefined ? [] : [`retry_interval = ${retry}s`]),
     ...(attempts === undefined ? [] : [assign('max_check_attempts', attempts)]),
-    ...(notes === undefined ? [] : [assign('notes', notes)]),
-    ...(notesUrl === undefined ? [] : [assign('notes_url', macroFree(notesUrl))]),
+    ...renderNotes(service),
     ...more,
   ])
 }
 
-function renderCall(call: Call, checks: Checks): string[] {
-  const check = checkOf(call, checks)
+export function renderNotes({ notes, notesUrl }: PlanService): string[] {
   return [
-    assign('check_command', ownCommandName(icingaCommandName(check, call.mode))),
-    ...Object.entries(icingaVariables(call, check)).map(([key, value]) => variable(key, value)),
+    ...(notes === undefined ? [] : [assign('notes', notes)]),
+    ...(notesUrl === undefined ? [] : [assign('notes_url', macroFree(notesUrl))]),
   ]
+}
+
+/** @param nameOf changes the usual name of a command */
+export function renderCall(call: Call, checks: Checks, nameOf = ownCommandName): string[] {
+  const name: string = nameOf(icingaCommandName(checkOf(call, checks), call.mode))
+  return [assign('check_command', name), ...renderVariables(call, checks)]
+}
+
+function renderVariables(call: Call, checks: Checks): string[] {
+  return Object.entries(icingaVariables(call, checkOf(call, checks))).map(([key, value]) =>
+    variable(key, value),
+  )
 }
 
 function renderSharing(call: Call, sharing: Sharing, checks: Checks): string {
@@ -176,7 +222,7 @@ function renderSharing(call: Call, sharing: Sharing, checks: Checks): string {
 }
 
 /** Uses the CheckCommand `nrpe` of Icinga's template library. A timeout is UNKNOWN. */
-function renderAgentCall(command: string | undefined, { port, timeout }: Site['nrpe']): string[] {
+export function renderAgentCall(command: string | undefined, { port, timeout }: Site['nrpe']): string[] {
   return [
     assign('check_command', 'nrpe'),
     'vars.nrpe_address = "$check_address$"',
@@ -190,7 +236,7 @@ function renderAgentCall(command: string | undefined, { port, timeout }: Site['n
 const needsGroup = 'regex("^[rv]?(2\\\\.(1[4-9]|[2-9][0-9])|[3-9])", ApplicationVersion)'
 
 /** While all directors are down, nobody is notified about a host behind them and its services. */
-function renderParents({ name, parents }: PlanHost, services: readonly PlanService[]): string[] {
+export function renderParents({ name, parents }: PlanHost, services: readonly PlanService[]): string[] {
   // A service that the monitoring host checks may be certain before its host is.
   const remote = services.filter(({ call, command }) => call !== undefined && command === undefined)
   const children = [[], ...remote.map(service => [assign('child_service_name', service.name)])]
@@ -211,7 +257,7 @@ function renderParents({ name, parents }: PlanHost, services: readonly PlanServi
 }
 
 /** A child may reach its hard state before its parent does. */
-const quiet = ['ignore_soft_states = false', 'disable_notifications = true']
+export const quiet = ['ignore_soft_states = false', 'disable_notifications = true']
 
 /** While the agent of a host does not answer, the services that need it are neither checked nor notified. */
 function renderAgentDependencies(services: readonly PlanService[]): string[] {

@@ -1,4 +1,4 @@
-import { modeWordsOf } from '../../../cluster/site/options/call.ts'
+import { type Call, modeOf, modeWordsOf } from '../../../cluster/site/options/call.ts'
 import type { AnyMode, Check } from '../../../runtime/check.ts'
 import type { Table } from '../../../runtime/cli/option.ts'
 import { describeCommand } from './command-comment.ts'
@@ -30,7 +30,14 @@ export function addressOption(options: Table): string | undefined {
   return ['IP-address', 'hostname'].find(name => Object.hasOwn(options, name))
 }
 
-function renderCommand(check: Check, mode: AnyMode, nameOf: (name: string) => string): string {
+/** The option of a call that has the address of its host, and the call without it. */
+export function splitAddress(call: Call, check: Check): { readonly address: string; readonly rest: Call } {
+  const address: string = addressOption(modeOf(check, call.mode).options) ?? ''
+  const { [address]: _, ...options } = call.options
+  return { address, rest: { ...call, options } }
+}
+
+export function renderCommand(check: Check, mode: AnyMode, nameOf: (name: string) => string): string {
   const address = addressOption(mode.options)
   const words = [
     `$USER1$/${check.name}`,

@@ -1,6 +1,6 @@
 import type { Site } from '../../../cluster/site/file/site.ts'
 import { narrowToHost } from '../../../cluster/site/file/ssh-login.ts'
-import { type Call, type Checks, checkOf, modeOf, optionWordsOf } from '../../../cluster/site/options/call.ts'
+import { type Call, type Checks, checkOf, optionWordsOf } from '../../../cluster/site/options/call.ts'
 import { writeSharing } from '../../../cluster/site/options/sharing.ts'
 import { listAgentHosts } from '../../../cluster/site/plan/agent-system.ts'
 import type {
@@ -15,7 +15,7 @@ import { renderLine } from '../../../core/render.ts'
 import { nagiosCommandName, ownCommandName } from './command-names.ts'
 import { macroFree, nagiosArgument, nagiosText } from './escape.ts'
 import { listMailContacts } from './mail-contacts.ts'
-import { addressOption } from './nagios-commands.ts'
+import { splitAddress } from './nagios-commands.ts'
 import { chooseCalls } from './relay.ts'
 
 /** The command for NRPE agents, beside those of the checks. */
@@ -32,14 +32,17 @@ define command {
  */
 export function renderNagios(plan: Plan, site: Site, checks: Checks): string {
   const callOf = chooseCalls(plan, site, checks)
+  const prefix = `lvs-${site.cluster}`
   return [
     ...renderMailContacts(site),
-    ...renderTemplates(site),
+    ...renderTemplates(site, prefix),
     ...plan.groups.map(({ kind, name, alias }) => {
       const type = kind === 'hosts' ? 'hostgroup' : 'servicegroup'
       return define(type, { [`${type}_name`]: name, alias: nagiosText(alias) })
     }),
-    ...plan.hosts.filter(({ exists }) => !exists).map(host => renderHost(host, plan.cluster, checks)),
+    ...plan.hosts
+      .filter(({ exists }) => !exists)
+      .map(host => renderHost(host, prefix, renderCall(host.call, checks))),
     ...plan.services.map(service =>
       renderService({ ...service, call: callOf(service) }, narrowToHost(service.host, site), checks),
     ),
@@ -151,14 +154,14 @@ function renderPrevious({ services }: PlanQuestion, { notify, cluster }: Site): 
   return `${memory}--previous '${macros.join(',')}'`
 }
 
-type Directives = Readonly<Record<string, string | number | undefined>>
+export type Directives = Readonly<Record<string, string | number | undefined>>
 
 /** Nagios counts in units of interval_length, which is a minute by default. */
 function minutes(seconds: number): number {
   return Number((seconds / 60).toFixed(3))
 }
 
-function define(type: string, directives: Directives): string {
+export function define(type: string, directives: Directives): string {
   const lines = Object.entries(directives)
     .filter(([, value]) => value !== undefined && value !== '')
     .map(([name, value]) => `    ${name.padEnd(30)}  ${value}\n`)
@@ -166,7 +169,7 @@ function define(type: string, directives: Directives): string {
 }
 
 /** They get commands of their own, because the sample command of Nagios mails only the first line of an alarm. */
-function renderMailContacts(site: Site): string[] {
+export function renderMailContacts(site: Site): string[] {
   const nameCommand = (type: string): string => `lvs-${site.cluster}-${type}-mail`
   const renderCommand = (type: 'host' | 'service', subject: string): string => {
     const kind: string = type.toUpperCase()
@@ -199,10 +202,14 @@ function renderMailContacts(site: Site): string[] {
   ]
 }
 
-function renderTemplates({ check, contacts, period, templates, cluster, alarms }: Site): string[] {
+/** The templates PREFIX-host and PREFIX-service. */
+export function renderTemplates(
+  { check, contacts, period, templates, alarms }: Site,
+  prefix: string,
+): string[] {
   const template = (type: 'host' | 'service', notificationOptions: string) =>
     define(type, {
-      name: `lvs-${cluster}-${type}`,
+      name: `${prefix}-${type}`,
       use: templates[type].map(nagiosText).join(','),
       register: 0,
       check_interval: minutes(check.interval),
@@ -223,15 +230,15 @@ function renderTemplates({ check, contacts, period, templates, cluster, alarms }
   return [template('host', 'd,r,f,s'), template('service', 'w,u,c,r,f,s')]
 }
 
-function renderHost(host: PlanHost, cluster: string, checks: Checks): string {
+export function renderHost(host: PlanHost, prefix: string, command: string): string {
   return define('host', {
-    use: `lvs-${cluster}-host`,
+    use: `${prefix}-host`,
     host_name: host.name,
     alias: nagiosText(host.alias),
     address: nagiosText(host.address),
     hostgroups: host.groups.join(','),
     parents: host.parents.join(','),
-    check_command: renderCall(host.call, checks),
+    check_command: command,
   })
 }
 
@@ -248,7 +255,7 @@ function renderService(
   macros: readonly string[] = [],
   commandName?: string,
 ): string {
-  const { call, command, interval, retry, shared, notes, notesUrl } = service
+  const { call, command, interval, retry, shared } = service
   const sharing =
     shared === undefined ? [] : [`--shared '${writeSharing(shared, '$SERVICESTATETYPE$,$SERVICESTATE$')}'`]
   const agent = ['lvs_nrpe', nrpe.port, nrpe.timeout]
@@ -264,39 +271,49 @@ function renderService(
     retry_interval: retry && minutes(retry),
     max_check_attempts: service.attempts,
     ...more,
-    notes: notes === undefined ? undefined : nagiosText(notes),
-    notes_url: notesUrl === undefined ? undefined : nagiosText(macroFree(notesUrl)),
+    ...listNotes(service),
   })
 }
 
+export function listNotes({ notes, notesUrl }: PlanService): Directives {
+  return { notes: notes && nagiosText(notes), notes_url: notesUrl && nagiosText(macroFree(notesUrl)) }
+}
+
 /** `COMMAND!WORDS`. The address is not among the words, because the command takes that of the host. */
-function renderCall(
+export function renderCall(
   call: Call,
   checks: Checks,
   macros: readonly string[] = [],
   commandName?: string,
 ): string {
   const check = checkOf(call, checks)
-  const { [addressOption(modeOf(check, call.mode).options) ?? '']: _address, ...options } = call.options
-  const words = [...optionWordsOf({ ...call, options }, check).map(nagiosArgument), ...macros]
+  const words = [...optionWordsOf(splitAddress(call, check).rest, check).map(nagiosArgument), ...macros]
   const name = commandName ?? ownCommandName(nagiosCommandName(check, call.mode))
   return words.length === 0 ? name : `${name}!${words.join(' ')}`
 }
 
-/** While an agent does not answer, the services that need it are neither checked nor notified. */
 function renderDependencies({ services }: Plan): string[] {
   const byHost = Map.groupBy(services, ({ host }) => host)
   return services.flatMap(({ host, name, call }) => {
     const dependents =
       call === undefined ? (byHost.get(host) ?? []).filter(each => each.command !== undefined) : []
-    if (dependents.length === 0) return []
-    return define('servicedependency', {
-      host_name: host,
-      service_description: nagiosText(name),
-      dependent_host_name: host,
-      dependent_service_description: dependents.map(each => nagiosText(each.name)).join(','),
-      execution_failure_criteria: 'u,c',
-      notification_failure_criteria: 'u,c',
-    })
+    return dependents.length === 0 ? [] : renderDependency(name, dependents, { host_name: host }, host)
+  })
+}
+
+/** While an agent does not answer, the services that need it are neither checked nor notified. */
+export function renderDependency(
+  agent: string,
+  dependents: readonly PlanService[],
+  hosts: Directives,
+  dependentHost?: string,
+): string {
+  return define('servicedependency', {
+    ...hosts,
+    service_description: nagiosText(agent),
+    dependent_host_name: dependentHost,
+    dependent_service_description: dependents.map(each => nagiosText(each.name)).join(','),
+    execution_failure_criteria: 'u,c',
+    notification_failure_criteria: 'u,c',
   })
 }

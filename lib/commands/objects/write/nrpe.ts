@@ -19,8 +19,14 @@ import { aboutPluginFolder, nrpeCall } from './nrpe-call.ts'
 /**
  * The file of each host's agent, by host. Debian's NRPE takes no arguments, so each call is a command of its own. A line
  * allowed_hosts adds to the one in nrpe.cfg (4.1.0, measured).
+ * @param isClassic omits the commands for check_lvs_cluster
  */
-export function renderNrpe({ hosts, services }: Plan, site: Site, checks: Checks): Map<string, string> {
+export function renderNrpe(
+  { hosts, services }: Plan,
+  site: Site,
+  checks: Checks,
+  isClassic = false,
+): Map<string, string> {
   const allowed = allowedHosts(site)
   const head = allowed.length === 0 ? '' : `allowed_hosts=${allowed.join(',')}\n`
   if (head.length - 1 > nrpeLineBytes)
@@ -41,9 +47,12 @@ export function renderNrpe({ hosts, services }: Plan, site: Site, checks: Checks
         head,
         folder === undefined ? aboutPluginFolder : '',
         ...own.map(service => renderCommand(service, folder, checks)),
-        ...renderClusterCommands(own, description, folder, site, checks),
-        renderLocal(local, folder, site, checks),
       ]
+      if (!isClassic)
+        lines.push(
+          ...renderClusterCommands(own, description, folder, site, checks),
+          renderLocal(local, folder, site, checks),
+        )
       return [name, lines.join('')]
     }),
   )

@@ -1,0 +1,82 @@
+import { join } from 'node:path'
+import type { Site } from '../../../cluster/site/file/site.ts'
+import type { Plan } from '../../../cluster/site/plan/plan.ts'
+import { familyOf } from '../../../core/address.ts'
+import { unique } from '../../../core/lists.ts'
+import { quoteWord, quoteWords } from '../../../core/shell-word.ts'
+import { install, type System, systems } from '../../../core/systems.ts'
+import { defaultConfigs } from '../../../parsers/host/keepalived-process.ts'
+import type { Publication } from '../publish/publication.ts'
+import { prefixOf } from './plan.ts'
+
+/** What to do and where, and the commands for it. */
+type Step = readonly [title: string, ...commands: string[]]
+
+/**
+ * The numbered steps from the written files to working checks.
+ * @param local the system of the monitoring host
+ */
+export function describeSteps(plan: Plan, site: Site, publication: Publication, local: System): string {
+  const { folder, format } = publication
+  const remote: System = systems[site.system ?? 'debian']
+  const { user, unit, folder: includes } = remote.nrpe
+  const name = `${prefixOf(site)}-checks.cfg`
+  const agents = new Set(plan.services.flatMap(({ host, command }) => (command === undefined ? [] : host)))
+  const configs: string = quoteWords(
+    unique(
+      plan.services.flatMap(({ call }) =>
+        call?.check === 'check_lvs_director' && !call.options['no-keepalived']
+          ? `${call.options.config ?? defaultConfigs[0]}`
+          : [],
+      ),
+    ),
+  )
+  const hasIpv6: boolean = plan.hosts.some(({ kind, address }) => kind === 'VIP' && familyOf(address) === 6)
+  const restart = `sudo systemctl restart ${unit}`
+  const steps: Step[] = [
+    [
+      `On each host, install the package, or link the checks into its plugin directory: see lvs-checks docs classic`,
+    ],
+    [
+      'Copy the NRPE file to each director and real server:',
+      ...plan.hosts
+        .filter(host => agents.has(host.name))
+        .map(({ name: host, address }) => {
+          const target: string = familyOf(address) === 6 ? `[${address}]` : address
+          return quoteWords(['scp', join(folder, `nrpe/${host}.cfg`), `${target}:${name}`])
+        }),
+    ],
+    [
+      `On each director and real server, install it. The monitoring host must reach TCP port ${site.nrpe.port}.`,
+      // The package of NRPE has the name of its unit.
+      `sudo ${install('ping', 'arping', ...(hasIpv6 ? (['ndisc6'] as const) : []))(remote)} ${unit}`,
+      `sudo install -m 644 ${name} ${includes}/`,
+      `sudo systemctl enable ${unit}`,
+      restart,
+    ],
+    [
+      `On each director, let the user ${user} read the journal, keepalived.conf and each file that it includes. They may contain passwords.`,
+      `sudo usermod -aG systemd-journal ${user}`,
+      ...(configs === '' ? [] : [`sudo chgrp ${user} ${configs}`, `sudo chmod g=r ${configs}`]),
+      restart,
+    ],
+    ...(format === 'nrpe' ? [] : [describeObjectsStep(publication, local)]),
+  ]
+  const lines = steps.map(([title, ...commands], at) => [`${at + 1}. ${title}`, ...commands].join('\n     '))
+  return `\nNext steps, for directors and real servers with ${remote.title} (see --system):\n\n${lines.join('\n')}\n`
+}
+
+function describeObjectsStep({ folder, format, files }: Publication, local: System): Step {
+  const { nagios } = local
+  const [target, verify, unit] =
+    format === 'nagios'
+      ? [nagios.folder, `${nagios.program} -v ${nagios.main}`, nagios.unit]
+      : ['/etc/icinga2/conf.d', 'icinga2 daemon -C', format]
+  const paths: string[] = files.flatMap(file => (file.format === 'nrpe' ? [] : join(folder, file.path)))
+  return [
+    `On the monitoring host, delete the hosts that it knows already from ${quoteWord(paths.at(-1) ?? '')}. Then install the objects, in a directory that it reads:`,
+    `sudo ${install('ping', 'check_nrpe')(local)}`,
+    `sudo install -m 644 ${quoteWords(paths)} ${target}/`,
+    `sudo ${verify} && sudo systemctl reload-or-restart ${unit}`,
+  ]
+}
