@@ -138,9 +138,8 @@ async function expectNotifications(monitor: Host, expected: readonly string[]): 
       .split('\n')
       .filter(line => line.includes('PROBLEM'))
     // Debian's Icinga adds ping4 to each host.
-    return subjects
-      .flatMap(line => (/lvs/.test(line) && !line.includes('ping4') ? nameSubject(line) : []))
-      .sort()
+    const ours: string[] = subjects.filter(line => line.includes('lvs') && !line.includes('ping4'))
+    return [...new Set(ours.map(nameSubject))].sort()
   }
   await expect.poll(read, { interval: 2_000, timeout: 300_000 }).toEqual(expected.toSorted())
   await sleep(70_000)

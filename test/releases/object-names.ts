@@ -5,7 +5,8 @@ const readers: Readonly<Record<Format, (text: string) => string[]>> = {
     [...text.matchAll(/^define (\w+) \{\n([^}]*)^\}/gm)].flatMap(([, type, body = '']) => {
       const read = (key: string): string | undefined => new RegExp(`^ +${key} +(.*)$`, 'm').exec(body)?.[1]
       if (read('name') !== undefined) return `template ${read('name')}`
-      if (type === 'service') return `service ${read('host_name')}!${read('service_description')}`
+      if (type === 'service')
+        return `service ${read('host_name') ?? read('hostgroup_name')}!${read('service_description')}`
       return type === 'servicedependency' ? [] : `${type} ${read(`${type}_name`)}`
     }),
   icinga2: text => [

@@ -22,6 +22,8 @@ import { tryScriptOptions } from '../../lib/commands/try-script/options.ts'
 import { whatIfOptions } from '../../lib/commands/what-if/options.ts'
 import { exitCodes } from '../../lib/core/state.ts'
 import type { Table } from '../../lib/runtime/cli/option.ts'
+import { renderClassicCluster } from '../../scripts/generate/example-cluster.ts'
+import { renderRemoteCommands } from '../../scripts/generate/remote-commands.ts'
 import { checks, variants } from '../support/contract.ts'
 import { generate } from './generate.ts'
 import { listSchemaKeys, type Schema } from './keys.ts'
@@ -84,13 +86,14 @@ export async function renderSurface(): Promise<string> {
     ...keysOf(answerSchema).map(key => `answer ${key}`),
     ...describePackagedNames(),
     ...(await describeGeneratedNames()),
+    ...(await describeClassicNames()),
   ]
   return `${head}${[...new Set(lines)].sort().join('\n')}\n`
 }
 
 function describePackagedNames(): string[] {
   const texts = [
-    ['nagios', renderNagiosCommands(checks)],
+    ['nagios', renderNagiosCommands(checks) + renderRemoteCommands(checks)],
     ['icinga2', renderIcingaCommands(checks)],
     ['nrpe', renderNrpeCommands(checks)],
   ] as const
@@ -99,6 +102,15 @@ function describePackagedNames(): string[] {
       .slice(1)
       .map(name => `packaged ${format} ${name}`),
   )
+}
+
+/** The variables of the plain commands are those of the packaged ones. */
+async function describeClassicNames(): Promise<string[]> {
+  return (await renderClassicCluster(checks)).flatMap(([full, text]) => {
+    const [, , format = '', path = ''] = full.split('/')
+    const names: string[] = format in formats ? listNames(format as Format, [{ path, text }]) : []
+    return names.flatMap(name => (name.startsWith('variable ') ? [] : `classic ${format} ${name}`))
+  })
 }
 
 async function describeGeneratedNames(): Promise<string[]> {

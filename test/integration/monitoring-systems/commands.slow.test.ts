@@ -161,7 +161,8 @@ need(
 )('nagios-cfg/nagios/commands.cfg', () => {
   test('every command works in a real Nagios', async () => {
     const commands = read('nagios/commands.cfg')
-    const named = [...commands.matchAll(/command_name +(\S+)/g)].map(([, name]) => name)
+    // remote-commands.slow.test.ts runs the others.
+    const named = commands.match(/(?<=command_name +)\w+$(?<!_by_nrpe|_by_ssh)/gm) ?? []
     const names = cases.map(each => nagiosCommandName(checkOf(each), each.call.mode))
     expect(names.toSorted()).toEqual(named.toSorted())
     const services = cases.map(each => nagiosService(each))
@@ -179,23 +180,26 @@ need(
   'icinga2',
   'root',
   'ping',
-)('nagios-cfg/icinga2/lvs-commands.conf', () => {
-  test('every CheckCommand works in a real Icinga 2', async () => {
-    const commands = read('icinga2/lvs-commands.conf')
-    const named = [...commands.matchAll(/^object CheckCommand "(\w+)"/gm)].map(([, name]) => name)
-    const names = cases.map(each => icingaCommandName(checkOf(each), each.call.mode))
-    expect(names.toSorted()).toEqual(named.toSorted())
-    const files = {
-      'conf.d/commands.conf': commands,
-      'conf.d/services.conf': icingaHost + cases.map(icingaService).join(''),
-    }
-    const before = site.seen.length
-    await using icinga = await startIcinga({ files })
-    expect(icinga.complaints).toEqual([])
-    const results = await Promise.all(names.map(name => icinga.force('h', name)))
-    expectVerdicts(names, results)
-    expect(site.seen.slice(before).map(({ url }) => url)).toContain(path)
-  })
+)('nagios-cfg/icinga2', () => {
+  test.each(['lvs-commands.conf', 'lvs-plain-commands.conf'])(
+    'every CheckCommand of %s works in a real Icinga 2',
+    async file => {
+      const commands = read(`icinga2/${file}`)
+      const named = [...commands.matchAll(/^object CheckCommand "(\w+)"/gm)].map(([, name]) => name)
+      const names = cases.map(each => icingaCommandName(checkOf(each), each.call.mode))
+      expect(names.toSorted()).toEqual(named.toSorted())
+      const files = {
+        'conf.d/commands.conf': commands,
+        'conf.d/services.conf': icingaHost + cases.map(icingaService).join(''),
+      }
+      const before = site.seen.length
+      await using icinga = await startIcinga({ files })
+      expect(icinga.complaints).toEqual([])
+      const results = await Promise.all(names.map(name => icinga.force('h', name)))
+      expectVerdicts(names, results)
+      expect(site.seen.slice(before).map(({ url }) => url)).toContain(path)
+    },
+  )
 })
 
 need(
