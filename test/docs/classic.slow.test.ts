@@ -112,6 +112,8 @@ async function playFaults(cluster: LvsCluster, system: MonitoringSystem): Promis
   })
   await expectAlarms(cluster, system, lvs1, ['ipvsadm -D -t 192.0.2.10:80', restart], {
     'lvs1!IPVS table': 2,
+    // It was the only virtual server.
+    'lvs1!Director': 2,
     [`${vip}!TCP 80`]: 2,
   })
   const setArp = (value: number) => `echo ${value} | tee /proc/sys/net/ipv4/conf/*/arp_ignore`
