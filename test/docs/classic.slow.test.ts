@@ -154,26 +154,20 @@ function nameSubject(subject: string): string {
   return `${host}!${/NRPE|Director|IPVS table|VIP holders|Ping|TCP 80/.exec(subject)?.[0] ?? ''}`
 }
 
-/** lvs2 has no keepalived when lvs1 dies, so the failover fails. Then lvs2 dies too. */
+/** Both directors die. lvs2 returns and serves the VIP, but then its keepalived stops, and no director takes over. */
 async function playOutage({ monitor, directors }: LvsCluster, system: MonitoringSystem): Promise<void> {
-  const [lvs1, lvs2] = directors as [Host, Host]
-  await monitor.shell(letNotify(system.unit))
-  await lvs2.shell('systemctl stop keepalived')
-  await lvs1.shell('ip link set eth0 down')
+  const [, lvs2] = directors as [Host, Host]
   const ofVip: string[] = [`${vip}!Ping`, `${vip}!TCP 80`]
-  await expectNotifications(monitor, [
-    ...ofVip,
-    'lvs1!',
-    'lvs2!Director',
-    'lvs2!IPVS table',
-    'lvs2!VIP holders',
-  ])
-  await lvs1.shell('ip link set eth0 up')
-  await lvs2.shell('systemctl start keepalived')
-  await expectStates(monitor, system, healthy, new Date())
-  await monitor.shell(`: >${mails}`)
+  const ofStandby: string[] = ['lvs2!Director', 'lvs2!IPVS table', 'lvs2!VIP holders']
+  await monitor.shell(letNotify(system.unit))
   await Promise.all(directors.map(host => host.shell('ip link set eth0 down')))
   await expectNotifications(monitor, [...ofVip, 'lvs1!', 'lvs2!'])
+  await lvs2.shell('ip link set eth0 up')
+  const recovered = [...ofVip, 'lvs2!', 'lvs2!NRPE', 'lvs2!IPVS table'].map(name => [name, 0])
+  await expectStates(monitor, system, Object.fromEntries(recovered), new Date())
+  await monitor.shell(`: >${mails}`)
+  await lvs2.shell('systemctl stop keepalived')
+  await expectNotifications(monitor, [...ofVip, ...ofStandby])
 }
 
 need(...lvsNeeds)('docs/classic.md, on stock hosts with IPVS', () => {
