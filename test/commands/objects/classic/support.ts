@@ -10,7 +10,9 @@ export const root: string = join(import.meta.dirname, '../../../..')
 
 /** The copies of keepalived.conf of a shape of the lab. Each is named by an address, so that nothing asks a name server. */
 export function copiesOf(shape: string): string[] {
-  const paths: string[] = globSync(join(root, 'test/scenarios/shapes', shape, '{lvs?,keepalived}.conf')).sort()
+  const paths: string[] = globSync(
+    join(root, 'test/scenarios/shapes', shape, '{lvs?,keepalived}.conf'),
+  ).sort()
   return paths.map((path, at) => `192.0.2.${at + 2}=${path}`)
 }
 
