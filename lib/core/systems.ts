@@ -135,5 +135,6 @@ export function writeFor(family: Family | undefined, write: BySystem): string {
 
 /** The command that installs these programs. */
 export function install(...programs: readonly Tool[]): BySystem {
-  return ({ installer, packages }) => `${installer} install ${programs.map(each => packages[each]).join(' ')}`
+  return ({ installer, packages }) =>
+    `${installer} install ${[...new Set(programs.map(each => packages[each]))].join(' ')}`
 }

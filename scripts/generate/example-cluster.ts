@@ -8,7 +8,7 @@ import { emptySite, type Site, type SiteDirector } from '../../lib/cluster/site/
 import { siteFolder } from '../../lib/cluster/site/file/site-folder.ts'
 import type { Checks } from '../../lib/cluster/site/options/call.ts'
 import { renderClassicFiles } from '../../lib/commands/objects/classic/files.ts'
-import { toClassicSite } from '../../lib/commands/objects/classic/options.ts'
+import { toClassicCluster } from '../../lib/commands/objects/classic/site.ts'
 import { planObjects } from '../../lib/commands/objects/plan-objects.ts'
 import { withHeader } from '../../lib/commands/objects/publish/header.ts'
 import { renderFiles } from '../../lib/commands/objects/write/render.ts'
@@ -42,9 +42,10 @@ export async function renderExampleCluster(all: readonly Check[]): Promise<[path
 export async function renderClassicCluster(all: readonly Check[]): Promise<[path: string, text: string][]> {
   const folder = 'nagios-cfg/classic'
   const checks: Checks = new Map(all.map(each => [each.name, each]))
-  const site: Site = toClassicSite({ ...emptySite, monitoring: ['192.0.2.100'] }, 'debian')
   const names: string[] = ['lvs1', 'lvs2']
-  const sources: DirectorSource[] = await Promise.all(names.map(name => readDirector({ name })))
+  const copied: DirectorSource[] = await Promise.all(names.map(name => readDirector({ name })))
+  const given = { site: { ...emptySite, monitoring: ['192.0.2.100'] }, sources: copied }
+  const { site, sources } = toClassicCluster(given, [], 'debian')
   const written = (['nagios', 'icinga2'] as const).flatMap(format => {
     const plan = planObjects(format, { site, sources }, undefined, checks)
     const files = renderClassicFiles(format, plan, site, checks)

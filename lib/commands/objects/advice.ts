@@ -2,8 +2,10 @@ import type { Copy, DirectorSource } from '../../cluster/site/file/directors.ts'
 import type { Site } from '../../cluster/site/file/site.ts'
 import { flow } from '../../cluster/site/plan/advice.ts'
 import { listAgentUsers } from '../../cluster/site/plan/agent-system.ts'
-import type { Advice, Plan } from '../../cluster/site/plan/plan.ts'
+import type { Advice, Plan, PlanHost } from '../../cluster/site/plan/plan.ts'
 import { parseAddress } from '../../core/address.ts'
+import { namesOf } from '../../core/lists.ts'
+import { quoteWords } from '../../core/shell-word.ts'
 import { clean, joinWords, quote } from '../../core/text.ts'
 import { newestVersion, unknownVersion } from '../../parsers/keepalived/version.ts'
 import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
@@ -28,6 +30,7 @@ interface Planned {
   readonly siteFile: string | undefined
   readonly sources: readonly DirectorSource[]
   readonly copies: readonly Copy[]
+  readonly isClassic: boolean
 }
 
 const assumedVersion = `\nThe copies were read as keepalived ${newestVersion} reads them. To test another version: check_keepalived_config --copy FILE --keepalived-version VERSION\n`
@@ -35,11 +38,12 @@ const assumedVersion = `\nThe copies were read as keepalived ${newestVersion} re
 export async function renderAdvice(planned: Planned, probes: Probes, deadline: Deadline): Promise<string> {
   const { format, plan, site, siteFile, copies } = planned
   return (
+    (await describeUnseenIncludes(copies, probes, deadline)) +
+    describeUnreadLines(copies) +
+    (planned.isClassic ? describeUnresolved(await listUnresolved(plan, deadline)) : '') +
     describeLongWait(format, plan, site) +
     renderMissingLines(await findMissingLines(planned, probes, deadline), site, siteFile) +
     (format === 'sudoers' ? describeSudoUsers(plan, site) : '') +
-    (await describeUnseenIncludes(copies, probes, deadline)) +
-    describeUnreadLines(copies) +
     (planned.sources.some(({ copy, description }) => copy && !description) ? assumedVersion : '')
   )
 }
@@ -48,6 +52,7 @@ export async function renderAdvice(planned: Planned, probes: Probes, deadline: D
 async function findMissingLines(planned: Planned, probes: Probes, deadline: Deadline): Promise<Advice[]> {
   const { format, plan, site, sources } = planned
   if (format === 'sudoers') return []
+  if (planned.isClassic) return [...plan.advice]
   const monitoring = await adviseMonitoring(plan, site, probes, deadline)
   if (format === 'nrpe') return monitoring
   return [...(await adviseAddresses(sources, plan, deadline)), ...monitoring, ...plan.advice]
@@ -106,27 +111,38 @@ async function adviseMonitoring(
   ]
 }
 
-/** Asks for the addresses of directors whose names this host cannot resolve. */
-async function adviseAddresses(
-  sources: readonly DirectorSource[],
-  { hosts }: Plan,
-  deadline: Deadline,
-): Promise<Advice[]> {
+/** The directors whose addresses are names that this host cannot resolve. */
+async function listUnresolved({ hosts }: Plan, deadline: Deadline): Promise<PlanHost[]> {
   const directors = hosts.filter(({ kind }) => kind === 'director')
   const soon = withinSeconds(5, deadline)
   const found = await Promise.all(directors.map(({ address }) => resolve(address, undefined, soon)))
-  if (found.every(({ ok }) => ok)) return []
-  const lines = directors.map(({ name, address }, at) => {
-    const value = { ...sources[at]?.given, name, address: found[at]?.ok ? address : 'ADDRESS' }
-    return `- ${flow(value)}`
-  })
-  const shortcut: string = sources.every(({ copy }) => copy)
-    ? '. Without a site file, name each copy as ADDRESS=FILE'
-    : ''
+  return directors.filter((_, at) => !found[at]?.ok)
+}
+
+function describeUnresolved(directors: readonly PlanHost[]): string {
+  if (directors.length === 0) return ''
+  const words: string = quoteWords(directors.flatMap(({ name }) => ['--host', `${name}=ADDRESS`]))
+  return `\nWarning: this host cannot resolve ${joinWords(namesOf(directors))}, so their checks would fail. Run this again with: ${words}\n`
+}
+
+/** Asks for the addresses of directors whose names this host cannot resolve. */
+async function adviseAddresses(
+  sources: readonly DirectorSource[],
+  plan: Plan,
+  deadline: Deadline,
+): Promise<Advice[]> {
+  const unresolved: PlanHost[] = await listUnresolved(plan, deadline)
+  if (unresolved.length === 0) return []
+  const lines = plan.hosts
+    .filter(({ kind }) => kind === 'director')
+    .map((host, at) => {
+      const address: string = unresolved.includes(host) ? 'ADDRESS' : host.address
+      return `- ${flow({ ...sources[at]?.given, name: host.name, address })}`
+    })
   return [
     {
       section: 'directors',
-      why: `Write the address of each director. Its name has none on this host${shortcut}`,
+      why: 'Write the address of each director. This host cannot resolve its name',
       lines,
     },
   ]
@@ -175,7 +191,7 @@ export async function describeUnseenIncludes(
   }
   if (lines.length === 0) return ''
   const advice =
-    'If the directors have such files, copy them too. Otherwise nothing monitors what they contain.'
+    'If the directors have such files, put them beside the copy, as in /etc/keepalived. Otherwise nothing monitors what they contain.'
   return `\n${lines.join('\n')}\n${advice}\n`
 }
 

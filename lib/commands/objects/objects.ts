@@ -28,7 +28,8 @@ import { startDeadline } from '../../runtime/clock.ts'
 import type { Result, Surroundings } from '../../runtime/run.ts'
 import { renderAdvice, renderNotes } from './advice.ts'
 import { renderClassicFiles } from './classic/files.ts'
-import { toClassicSite, validateClassicOptions } from './classic/options.ts'
+import { validateClassicOptions } from './classic/options.ts'
+import { toClassicCluster } from './classic/site.ts'
 import { describeSteps } from './classic/steps.ts'
 import { describePlan, inspectFiles, publishFiles } from './describe.ts'
 import { type Format, formats, isForMetrics, type MetricsFormat } from './files.ts'
@@ -73,7 +74,7 @@ export async function runObjects(
     if (options.remove) return show(await removeFiles(format, options, program.probes, deadline), program)
     return await (isForMetrics(format)
       ? makeMetricsFiles(format, options, program, deadline)
-      : makeObjects(format, options, program, deadline))
+      : makeObjects(format, options, program, deadline, word === 'naemon'))
   } catch (error) {
     if (error instanceof Refusal)
       return show(state('UNKNOWN', error.message, { actions: error.hint, details: error.details }), program)
@@ -89,6 +90,7 @@ function isFormat(word: string): word is Format {
 
 function validateOptions(format: Format, options: ObjectsOptions): void {
   if (options.classic) validateClassicOptions(format, options)
+  else if (options.host.length > 0) throw new Refusal('--host requires --classic')
   if (options.check && options.out === undefined) throw new Refusal('--check requires -o DIR')
   if (options.check && options.remove) throw new Refusal('--check and --remove exclude each other')
   if (options['textfile-folder'] !== undefined && format !== 'prometheus')
@@ -142,9 +144,10 @@ async function makeObjects(
   options: ObjectsOptions,
   program: ObjectsSurroundings,
   deadline: Deadline,
+  isNaemon: boolean,
 ): Promise<Result> {
   const { out, check, main, verify, replace, classic, monitoring } = options
-  const { site: asked, sources, notes } = await findSources(format, options, program.probes, deadline)
+  const { site: asked, sources: found, notes } = await findSources(format, options, program.probes, deadline)
   const earlier = readEarlier({ folder: out, main, cluster: asked.cluster, format })
   const chosen = chooseTransport(format, asked, options.ssh, earlier)
   const given: Site = {
@@ -154,7 +157,8 @@ async function makeObjects(
     system: options.system ?? asked.system,
   }
   const family: Family = (await program.probes.thisHost()).family ?? 'debian'
-  const site: Site = classic ? toClassicSite(given, family) : given
+  const cluster = { site: given, sources: found }
+  const { site, sources } = classic ? toClassicCluster(cluster, options.host, family) : cluster
   const copies = sources.flatMap(({ given, copy, description }) =>
     copy && !description ? { given, ...copy } : [],
   )
@@ -180,14 +184,15 @@ async function makeObjects(
   ])
   const contents: string = describePlan(plan)
   if (check) return append(show(inspectFiles(publication, contents, { replace }), program), remarks)
-  const planned = { format, plan, site, siteFile: options.site, sources, copies }
+  const planned = { format, plan, site, siteFile: options.site, sources, copies, isClassic: classic }
   const advice = remarks + (await renderAdvice(planned, program.probes, deadline))
   if (out === undefined)
     return { exitCode: exitCodes.OK, stdout: files.map(({ text }) => text).join('\n'), stderr: advice }
   if (classic) makeDirectory(out)
   const result = show(await publishFiles(publication, contents, { verify, replace }, deadline), program)
   if (result.exitCode !== exitCodes.OK) return result
-  if (classic) return append(result, advice + describeSteps(plan, site, publication, systems[family]))
+  if (classic)
+    return append(result, advice + describeSteps(plan, site, publication, systems[family], isNaemon))
   const system = monitoringSystems.find(each => each === format)
   if (system === undefined) return append(result, advice)
   const file = openStored('objectsCommand', nameInCache(options, site.cluster, system), program.probes)

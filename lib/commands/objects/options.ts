@@ -1,5 +1,6 @@
-import { doubtText, network } from '../../cluster/site/file/site-values.ts'
+import { doubtText, name as hostName, network } from '../../cluster/site/file/site-values.ts'
 import { commandTimeout, directorsOptions, helpOption } from '../../cluster/site/options/directors-options.ts'
+import { parseAddress } from '../../core/address.ts'
 import { families } from '../../core/systems.ts'
 import { flag, type Kind, many, single, type Values } from '../../runtime/cli/option.ts'
 import { choice, file } from '../../runtime/cli/option-types.ts'
@@ -20,6 +21,17 @@ const allowedHost: Kind<string> = {
   parse: value => (network.safeParse(value).success && !doubtText('network', value) ? value : undefined),
 }
 
+const namedHost: Kind<{ readonly name: string; readonly address: string }> = {
+  placeholder: 'NAME=ADDRESS',
+  expected: 'a host name and an IP address',
+  example: 'web1=192.0.2.21',
+  parse(value) {
+    const [, name = '', text = ''] = /^(.*?)=(.*)$/.exec(value) ?? []
+    const address: string | undefined = parseAddress(text)?.text
+    return address !== undefined && hostName.safeParse(name).success ? { name, address } : undefined
+  },
+}
+
 export const objectsOptions = {
   ...directorsOptions,
   ssh: { ...directorsOptions.ssh, since: '0.6.0' },
@@ -37,6 +49,11 @@ export const objectsOptions = {
   classic: flag({
     help: 'Write only the six checks, as services that notify by themselves, and the NRPE file of each host. You may edit the files.',
     section: 'Output',
+    since: '0.14.0',
+  }),
+  host: many(namedHost, {
+    help: 'With --classic: the address of a director, or the name of a real server or a VIP. Repeat a name for each address of its host.',
+    section: 'Cluster',
     since: '0.14.0',
   }),
   monitoring: many(allowedHost, {

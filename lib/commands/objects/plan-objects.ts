@@ -25,7 +25,7 @@ export function planObjects(
 ): Plan {
   const plan: Plan = makePlan(sources, site, files, earlierHosts)
   validatePlan(plan, site, checks)
-  if (files === undefined) return reducePlan(plan, site)
+  if (files === undefined) return reducePlan(plan)
   const system = monitoringSystems.find(each => each === format)
   return system === undefined
     ? plan

@@ -33,7 +33,7 @@ export async function findSources(
   const read = await readCluster(options, probes, deadline)
   refuseSkipped(read.site)
   const hasCopies = read.named.every(({ copy }) => copy !== undefined)
-  if (hasCopies && (options.offline || read.site.directors === undefined))
+  if (hasCopies && (options.offline || options.classic || read.site.directors === undefined))
     return { site: read.site, sources: read.named, notes: [] }
   const { site, sources, silentPeers } = await findCluster(
     options,

@@ -47,7 +47,7 @@ export function renderClassicIcinga2(plan: Plan, site: Site, checks: Checks): st
     )
   }
   return [
-    '// Hosts. Delete each one that Icinga knows already: its services stay.\n',
+    '// Hosts. If Icinga has a host of the same name, delete its definition here. Your notification rules must then cover it.\n',
     ...renderHosts(servers, prefix, checks),
     object('CheckCommand', `${prefix}-vip-up`, ['import "dummy"', assign('vars.dummy_text', aboutVipHost)]),
     ...vips.map(host => renderHost(host, prefix, `${prefix}-vip-up`)),

@@ -58,7 +58,7 @@ export function renderClassicNagios(plan: Plan, site: Site, checks: Checks): str
     ...services.flatMap(({ call, command }) => (command === undefined && call) || []),
   ]
   return [
-    '# Hosts. Delete each one that Nagios knows already: its services stay.\n',
+    '# Hosts. If Nagios has a host of the same name, delete its definition here.\n',
     ...hosts.map(host =>
       renderHost(host, prefix, host.kind === 'VIP' ? `${prefix}-vip-up` : useCommand(host.call)),
     ),

@@ -1,11 +1,9 @@
 /** The part of a plan that `--classic` writes: the six checks, without check_lvs_cluster. */
 
-import { toSiteKey } from '../../../cluster/site/file/service-key.ts'
 import type { Site } from '../../../cluster/site/file/site.ts'
 import { findOwnPort } from '../../../cluster/site/file/ssh-login.ts'
-import { type Call, type Checks, checkOf } from '../../../cluster/site/options/call.ts'
+import { type Checks, checkOf } from '../../../cluster/site/options/call.ts'
 import type { Plan, PlanHost, PlanService } from '../../../cluster/site/plan/plan.ts'
-import { keyOfCall } from '../../../cluster/site/plan/questions.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
 import { namesOf } from '../../../core/lists.ts'
 import { splitAddress } from '../write/nagios-commands.ts'
@@ -33,33 +31,29 @@ export function prefixOf({ cluster }: Pick<Site, 'cluster'>): string {
 }
 
 /** A VIP has no parents, so that its services notify while the directors are down. The host groups list their members. */
-export function reducePlan(plan: Plan, site: Site): Plan {
+export function reducePlan(plan: Plan): Plan {
+  const { cluster } = plan
   const hosts: PlanHost[] = plan.hosts.map(host => ({
     ...host,
     groups: [],
     parents: host.kind === 'VIP' ? [] : host.parents,
   }))
-  const addresses = new Map(hosts.map(({ name, address }) => [name, address]))
   const kept = plan.services.filter(({ call }) => call?.check !== 'check_keepalived_config')
-  const byCheck = Map.groupBy(kept, ({ host, call }) => `${host} ${call?.check}`)
+  const ofServers = kept.filter(({ call }) => call?.check === 'check_lvs_realserver')
+  const isAlike = (all: readonly PlanService[]): boolean =>
+    new Set(all.map(({ call }) => JSON.stringify(call))).size === 1
+  // NRPE silently keeps the last command of a name. A host may have several VIPs or addresses, or belong to a second cluster.
+  const hasOneCall: boolean = cluster === defaultCluster && isAlike(ofServers)
+  const uneven = new Set(
+    groupAlike(ofServers, ({ command }) => command).flatMap(all => (isAlike(all) ? [] : all)),
+  )
   const services = kept.map((service): PlanService => {
     const { host, call, command } = service
-    if (call === undefined) return service
-    if (command === undefined) return { ...service, call: askOnlyVip(call, addresses.get(host) ?? '', site) }
-    if (call.check !== 'check_lvs_realserver') return { ...service, command: call.check }
-    // A real server may have several VIPs, or belong to a second cluster. NRPE silently keeps the last command of a name.
-    const isOnly: boolean =
-      site.cluster === defaultCluster && byCheck.get(`${host} ${call.check}`)?.length === 1
-    return { ...service, command: isOnly ? call.check : `check_${command}` }
+    if (call === undefined || command === undefined) return service
+    if (call.check !== 'check_lvs_realserver' || hasOneCall) return { ...service, command: call.check }
+    return { ...service, command: `check_${command}${uneven.has(service) ? `_${host}` : ''}` }
   })
   return { ...plan, hosts, services }
-}
-
-/** Each real server has a service of its own, so that of a VIP only asks them if the site file demands it. */
-function askOnlyVip(call: Call, vip: string, { services }: Site): Call {
-  const given = services[toSiteKey(keyOfCall(vip, call))]
-  const { realserver: _, ...options } = call.options
-  return given?.['ask-real-servers'] || given?.options?.realserver ? call : { ...call, options }
 }
 
 export function listHostGroups({ hosts, cluster }: Plan): HostGroup[] {

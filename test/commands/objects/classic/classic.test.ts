@@ -1,13 +1,15 @@
 import { appendFileSync, existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
+import { failure, success } from '../../../../lib/probe/outcome.ts'
 import { makeFolder } from '../../../support/temporary.ts'
 import { classic, copiesOf, objects, readFiles, root } from './support.ts'
 
 // The names of the directors have addresses, and no test asks a name server.
 vi.mock(import('../../../../lib/probe/net/resolve.ts'), async load => ({
   ...(await load()),
-  resolve: async () => ({ ok: true as const, value: ['192.0.2.2'] }),
+  resolve: async (host: string) =>
+    host.startsWith('LVS_') ? failure('missing', 'no such name') : success(['192.0.2.2']),
 }))
 
 const shipped: string = join(root, 'nagios-cfg/classic')
@@ -24,7 +26,7 @@ test.each([
     const { files, stdout } = await classic(format, handbook)
     expect(files).toEqual(readFiles(shipped, `{${directory},nrpe}/*`))
     const commands: string[] = stdout.match(/(?<=^ {5}).*/gm) ?? []
-    expect(commands).toHaveLength(15)
+    expect(commands).toHaveLength(format === 'naemon' ? 13 : 15)
     expect(readFileSync(join(root, 'docs/classic.md'), 'utf8').split('\n')).toEqual(
       expect.arrayContaining(commands),
     )
@@ -34,7 +36,7 @@ test.each([
 test('the files need no copy and no cluster check, even if the site file asks for them', async () => {
   const directors = handbook.map(path => `{ config: ${path}, copy: ${path} }`)
   const site = `directors: [${directors}]\nalarms: cluster\ntransport: ssh`
-  const { files } = await classic('nagios', ['--offline'], site)
+  const { files } = await classic('nagios', [], site)
   expect(files).toEqual(readFiles(shipped, '{nagios,nrpe}/*'))
   const text: string = Object.values(files).join('')
   expect(text).not.toMatch(
@@ -71,11 +73,52 @@ test('a real server with two VIPs, or of a named cluster, has a command for each
   ])
 })
 
+/** The output for one director, whose keepalived.conf is that of the handbook after a change. */
+async function classicAfter(change: (config: string) => string, ...words: string[]) {
+  using folder = makeFolder()
+  const config: string = change(readFileSync(handbook[0] ?? '', 'utf8'))
+  const { files, stdout } = await classic('nagios', [folder.write('a.conf', config), ...words])
+  return { files, stdout, objects: files['nagios/lvs-checks.cfg'] }
+}
+
+test('two hosts that may be one machine share no file there, and no command with different options', async () => {
+  const { files, stdout } = await classicAfter(config =>
+    config.replaceAll('DR', 'NAT').replace('.22 80', '.22 81'),
+  )
+  const commands = Object.values(files).flatMap(
+    text => text.match(/(?<=command\[)check_lvs_realserver.*?(?=\])/g) ?? [],
+  )
+  expect(new Set(commands).size).toBe(2)
+  expect(new Set(stdout.match(/(?<=scp .*:).*/g)).size).toBe(3)
+})
+
+test('--host gives a director its address, and names real servers and VIPs', async () => {
+  const rename = (config: string) => config.replace('router_id lvs1', 'router_id LVS_A')
+  expect((await classicAfter(rename)).stdout).toContain('Run this again with: --host LVS_A=ADDRESS\n')
+  const hosts = ['LVS_A=192.0.2.21', 'web=192.0.2.22', 'www=192.0.2.10'].flatMap(each => ['--host', each])
+  const { files, stdout, objects } = await classicAfter(rename, ...hosts)
+  expect(stdout).not.toMatch(/Warning|site\.yaml/)
+  expect(objects?.match(/(?<=host_name +)\S+(?=\n +alias)|(?<=address +)\S+/g)?.join(' ')).toBe(
+    'LVS_A 192.0.2.21 web 192.0.2.22 www 192.0.2.10',
+  )
+  expect(files['nrpe/LVS_A.cfg']).toMatch(/check_lvs_director.*check_lvs_realserver/s)
+  await expect(classicAfter(rename, '--host', 'web=192.0.2.99')).rejects.toThrow('does not have 192.0.2.99')
+})
+
+test.each([
+  ['url { \n path /up \n }', 'lvs-vip-service!-p 80 --connections 4 -u /up'],
+  ['url { \n path /up \n } \n connect_port 9000', 'lvs-vip-service-tcp!-p 80 --connections 4'],
+  ['url { \n path /up?token=x \n }', 'lvs-vip-service-tcp!-p 80 --connections 4'],
+])('the VIP only gets the page of a health check that it must serve too: %j', async (lines, command) => {
+  const { objects } = await classicAfter(config => config.replaceAll('TCP_CHECK {', `HTTP_GET {\n${lines}`))
+  expect(objects).toContain(` ${command}\n`)
+})
+
 test('--system sets the plugin directory, and the user and the directory in the steps', async () => {
   const { files, stdout } = await classic('nagios', [...pair, '--system', 'redhat'])
   expect(files['nrpe/192.0.2.2.cfg']).toContain('=/usr/lib64/nagios/plugins/check_lvs_director\n')
   expect(stdout).toContain('sudo chgrp nrpe /etc/keepalived/keepalived.conf')
-  expect(stdout).toContain('sudo install -m 644 lvs-checks.cfg /etc/nrpe.d/')
+  expect(stdout).toContain('sudo install -m 644 lvs-checks-*.cfg /etc/nrpe.d/')
   expect(stdout).toContain('sudo nagios4 -v')
 })
 
