@@ -50,7 +50,7 @@ need(
   'nagios4',
   'nrpe',
 )('the commands of Nagios for NRPE and ssh', () => {
-  test('each runs its check on the host of the service, and none is OK if that host does not answer', async () => {
+  test('each runs its check on the host of the service, and none is OK if that host is unreachable', async () => {
     await using lan = await makeLan()
     const { m, d1 } = lan
     using folder = makeFolder()
@@ -88,7 +88,7 @@ need(
       expect(output + more).toMatch(/192\.0\.2\.77|VI_THERE|keepalived/)
     }
 
-    await d1.shell('ip link set eth0 down')
+    await m.shell(`ip route add unreachable ${hosts.d1[4]}`)
     for (const { state, output } of await Promise.all(names.map(name => nagios.force('there', name))))
       expect(state, output).toBeGreaterThan(1)
   })
