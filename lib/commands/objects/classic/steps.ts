@@ -43,7 +43,7 @@ export function describeSteps(
   const restart = `sudo systemctl restart ${unit}`
   const steps: Step[] = [
     [
-      `On each host, install the package. Or copy the binary, and run: sudo lvs-checks install ${remote.plugins}`,
+      `On each host, install the package. Or copy the binary to /usr/local/bin, and run: sudo lvs-checks install ${remote.plugins}`,
     ],
     [
       'Copy the NRPE file to each director and real server:',
