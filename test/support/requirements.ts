@@ -69,6 +69,8 @@ export const requirements = {
   nginx: program('nginx', 'nginx'),
   nsd: program('nsd', 'nsd'),
   ldirectord: program('ldirectord', 'ldirectord'),
+  // The awk of CentOS. The tests of lvs-copy use each awk of the machine.
+  gawk: program('gawk', 'gawk'),
   backEnds: { met: hasBackEnds, packages: librariesOfBackEnds, download: downloadBackEnds },
   samples: {
     met: () => existsSync(samples),
@@ -177,6 +179,7 @@ export const requirementsOfTier: Readonly<Record<string, readonly NeedName[]>> =
         'icingaDirector13',
         'kubernetes',
         'ldirectord',
+        'gawk',
       ].includes(name),
   ),
   slow: [...outsideLab, 'lab'],
