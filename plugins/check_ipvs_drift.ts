@@ -1,63 +1,6 @@
-import { judgeDrift } from '../lib/checks/ipvs-drift/judge.ts'
-import { listDriftLabels } from '../lib/checks/ipvs-drift/labels.ts'
-import { driftIdle, driftOptions, validateDrift } from '../lib/checks/ipvs-drift/options.ts'
-import { driftRules } from '../lib/checks/ipvs-drift/rules.ts'
-import { type Check, defineMode } from '../lib/runtime/check.ts'
-import { mainOf } from '../lib/runtime/main.ts'
+/** The entry point of check_ipvs_drift. lib/checks/ipvs-drift/check.ts defines the check. */
 
-/** check_ipvs_drift compares the kernel's IPVS table with keepalived.conf. */
-export const check: Check = {
-  name: 'check_ipvs_drift',
-  service: 'IPVS DRIFT',
-  summary: "The kernel's IPVS table matches keepalived.conf, and all real servers are up",
-  reads: ['keepalived.conf', 'ip_vs table'],
-  rules: driftRules,
-  modes: [
-    defineMode({
-      options: driftOptions,
-      positional: 'virtual-server',
-      declined: {
-        '-H --hostname':
-          'the check reads the kernel of its own host: run it on the director through NRPE or ssh',
-        '-p': 'use --virtual-server VIP:PORT to select a virtual server',
-      },
-      examples: [
-        {
-          argv: [],
-          about: 'Compare keepalived.conf with the kernel of this director. Needs no root.',
-        },
-        {
-          argv: ['-w', '75:', '-c', '50:'],
-          about: 'Accept that one real server of four is down.',
-        },
-        {
-          argv: ['--virtual-server', '192.0.2.10:80', '--per-service'],
-          about: 'Check one virtual server, and add its own performance data.',
-        },
-        {
-          argv: ['--up-warning', '3:', '--up-critical', '2:', '--per-real-server'],
-          about: 'Expect three real servers in each virtual server, and graph each of them.',
-        },
-        {
-          argv: [
-            '--config',
-            '/var/backups/d1/keepalived.conf',
-            '--config-id',
-            'd1',
-            '--table',
-            '/var/backups/d1/ip_vs',
-          ],
-          about: 'Compare saved files of another director.',
-        },
-      ],
-      validate: validateDrift,
-      idle: driftIdle,
-      isAboutItsHost: ({ table }) => table === undefined,
-      gather: async (...given) => (await import('../lib/checks/ipvs-drift/gather.ts')).gatherDrift(...given),
-      listLabels: listDriftLabels,
-      judge: judgeDrift,
-    }),
-  ],
-}
+import { check } from '@lvs/checks/ipvs-drift'
+import { mainOf } from '@lvs/checks/runtime'
 
-if (import.meta.main) void mainOf(check)
+void mainOf(check)

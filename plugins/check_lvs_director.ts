@@ -1,56 +1,6 @@
-import { judgeDirector } from '../lib/checks/lvs-director/judge.ts'
-import { listDirectorLabels } from '../lib/checks/lvs-director/labels.ts'
-import { directorIdle, directorOptions, validateDirector } from '../lib/checks/lvs-director/options.ts'
-import { directorRules, listDirectorRules } from '../lib/checks/lvs-director/rules.ts'
-import { type Check, defineMode } from '../lib/runtime/check.ts'
-import { mainOf } from '../lib/runtime/main.ts'
+/** The entry point of check_lvs_director. lib/checks/lvs-director/check.ts defines the check. */
 
-/** check_lvs_director: does this director work, in its expected role? */
-export const check: Check = {
-  name: 'check_lvs_director',
-  service: 'LVS DIRECTOR',
-  summary: 'Health of a director: keepalived, its VIPs, the IPVS table, kernel settings and the log',
-  rules: directorRules,
-  modes: [
-    defineMode({
-      options: directorOptions,
-      positional: 'hostname',
-      declined: {
-        '--vip': 'the check takes the VIPs from keepalived.conf',
-        '-w': 'use --transitions-warning, --errors-warning or --conntrack-warning',
-        '-c': 'use --transitions-critical, --errors-critical or --conntrack-critical',
-      },
-      examples: [
-        { argv: [], about: 'Check keepalived, its VIPs, IPVS and the log on a director. Needs no root.' },
-        {
-          argv: ['--role', 'master'],
-          about: 'WARNING if this director is not MASTER, for example after a failover.',
-        },
-        {
-          argv: ['--role', 'VI_1=master', '--role', 'VI_2=backup', '--since', '1h'],
-          about: 'Two instances that share the load, and one hour of the log.',
-        },
-        {
-          argv: ['--log', '/var/log/keepalived.log', '--transitions-warning', '6'],
-          about: 'Read a log file, and accept six changes of role.',
-        },
-        {
-          argv: ['-H', '192.0.2.11', '-p', '5666'],
-          about: 'Host check from the monitoring host: ping and the port of NRPE.',
-        },
-      ],
-      hostCheckLimit: 'for keepalived, VIPs and IPVS, run check_lvs_director without -H on the director',
-      validate: validateDirector,
-      idle: directorIdle,
-      listRules: listDirectorRules,
-      isAboutItsHost: ({ hostname }) => hostname === undefined,
-      isLight: ({ hostname, config }) => hostname !== undefined && config === undefined,
-      gather: async (...given) =>
-        (await import('../lib/checks/lvs-director/gather.ts')).gatherDirector(...given),
-      listLabels: listDirectorLabels,
-      judge: judgeDirector,
-    }),
-  ],
-}
+import { check } from '@lvs/checks/lvs-director'
+import { mainOf } from '@lvs/checks/runtime'
 
-if (import.meta.main) void mainOf(check)
+void mainOf(check)

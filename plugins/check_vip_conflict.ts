@@ -1,53 +1,6 @@
-import { judgeConflict } from '../lib/checks/vip-conflict/judge.ts'
-import { listConflictLabels } from '../lib/checks/vip-conflict/labels.ts'
-import { conflictIdle, conflictOptions, validateConflict } from '../lib/checks/vip-conflict/options.ts'
-import { conflictRules } from '../lib/checks/vip-conflict/rules.ts'
-import { type Check, defineMode } from '../lib/runtime/check.ts'
-import { mainOf } from '../lib/runtime/main.ts'
+/** The entry point of check_vip_conflict. lib/checks/vip-conflict/check.ts defines the check. */
 
-/** check_vip_conflict: does exactly one director hold each VIP? */
-export const check: Check = {
-  name: 'check_vip_conflict',
-  service: 'VIP CONFLICT',
-  summary: 'Exactly one director holds each VIP: no split brain, no other host that answers for it',
-  rules: conflictRules,
-  modes: [
-    defineMode({
-      options: conflictOptions,
-      positional: 'hostname',
-      declined: {
-        '-w': 'this check has no thresholds, exactly one host must answer',
-        '-c': 'this check has no thresholds, the number of requests is --count',
-      },
-      examples: [
-        {
-          argv: ['192.0.2.10', '--director', 'lvs1=192.0.2.2,lvs2=192.0.2.3'],
-          about: 'One VIP, and the own addresses of both directors.',
-        },
-        {
-          argv: ['--config', '/etc/keepalived/keepalived.conf'],
-          about: 'All VIPs of a director. The file names the real servers, too.',
-        },
-        {
-          argv: ['192.0.2.10', '--realserver', 'web1=192.0.2.21', '--listen', '5'],
-          about: 'Also listen for VRRP adverts. This requires tcpdump.',
-        },
-        {
-          argv: [
-            ...['192.0.2.10', '2001:db8::10'],
-            ...['--director', 'lvs1=00:00:5e:00:53:01', '--owner', 'lvs1'],
-          ],
-          about: 'An IPv4 and an IPv6 VIP. lvs1 should hold them.',
-        },
-      ],
-      validate: validateConflict,
-      idle: conflictIdle,
-      gather: async (...given) =>
-        (await import('../lib/checks/vip-conflict/gather.ts')).gatherConflict(...given),
-      listLabels: listConflictLabels,
-      judge: judgeConflict,
-    }),
-  ],
-}
+import { mainOf } from '@lvs/checks/runtime'
+import { check } from '@lvs/checks/vip-conflict'
 
-if (import.meta.main) void mainOf(check)
+void mainOf(check)

@@ -4,9 +4,9 @@ import { execFile } from 'node:child_process'
 import { copyFileSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { parseArgs, promisify } from 'node:util'
-import { packPages, pagesAsset, readPages } from '../lib/commands/explain/pages.ts'
-import { Turns } from '../lib/probe/turns.ts'
-import { registry } from '../plugins/index.ts'
+import { Turns } from '../lib/checks/probe/turns.ts'
+import { packPages, pagesAsset, readPages } from '../lib/cluster/commands/explain/pages.ts'
+import { registry } from '../lib/cluster/registry.ts'
 import {
   bundleAgent,
   bundleCheck,

@@ -1,16 +1,16 @@
 import { existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { readPages } from '../lib/commands/explain/pages.ts'
+import type { Check } from '../lib/checks/runtime/check.ts'
+import { readPages } from '../lib/cluster/commands/explain/pages.ts'
 import {
   renderIcingaCommands,
   renderPlainIcingaCommands,
-} from '../lib/commands/objects/write/icinga2-commands.ts'
-import { renderNagiosCommands } from '../lib/commands/objects/write/nagios-commands.ts'
-import { renderNrpeCommands } from '../lib/commands/objects/write/nrpe-commands.ts'
-import { renderSudoers } from '../lib/commands/objects/write/sudoers.ts'
-import type { Check } from '../lib/runtime/check.ts'
-import { registry } from '../plugins/index.ts'
+} from '../lib/cluster/commands/objects/write/icinga2-commands.ts'
+import { renderNagiosCommands } from '../lib/cluster/commands/objects/write/nagios-commands.ts'
+import { renderNrpeCommands } from '../lib/cluster/commands/objects/write/nrpe-commands.ts'
+import { renderSudoers } from '../lib/cluster/commands/objects/write/sudoers.ts'
+import { registry } from '../lib/cluster/registry.ts'
 import { renderCheckPage } from './generate/check-page.ts'
 import { renderClassicCluster, renderExampleCluster } from './generate/example-cluster.ts'
 import { addUuids, makeBasket, renderBasket } from './generate/icinga-director/basket.ts'
@@ -47,7 +47,7 @@ export async function generateFromTables(): Promise<Map<string, string>> {
     ['peers', 'test/integration/other-plugins/', renderPeersPage()],
     ['keepalived', 'test/oracle/differences.ts and the keywords', renderKeepalivedPage()],
     ['keepalived-values', 'the keywords', renderValuesPage()],
-    ['permissions', 'lib/core/permissions.ts', renderPermissionsPage()],
+    ['permissions', 'lib/checks/core/permissions.ts', renderPermissionsPage()],
   ]
   for (const [name, source, page] of reference) files.set(`docs/reference/${name}.md`, mark(source, page))
   for (const [path, page] of renderOverviews(checks))

@@ -1,7 +1,7 @@
 /** `npm run test:prepare [-- TIER...]` installs and downloads everything that these tiers of tests need. Default: all. */
 
 import { execFileSync, spawnSync } from 'node:child_process'
-import { findProgram } from '../lib/probe/programs/command.ts'
+import { findProgram } from '../lib/checks/probe/programs/command.ts'
 import { type Requirement, requirements, requirementsOfTier } from '../test/support/requirements.ts'
 
 const tiers: string[] = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(requirementsOfTier)

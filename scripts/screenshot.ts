@@ -1,7 +1,7 @@
 /** Makes the picture of the README from a recorded scene. With --record, the lab plays the scene again first. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { renderRuns, setClock, startBrowser } from '../test/commands/status/pages.ts'
+import { renderRuns, setClock, startBrowser } from '../test/cluster/commands/status/pages.ts'
 import { readWallScene, writeWallScene } from '../test/lab/wall/wall.ts'
 import { encodePalettePng } from './palette-png.ts'
 

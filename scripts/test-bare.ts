@@ -12,15 +12,27 @@ import { describeMissing } from '../test/support/requirements.ts'
 
 /** These tests start other programs, or depend on their user or on the machine's network. */
 const usingSystem: readonly string[] = [
-  ...['commands/init/init', 'commands/objects/publish/', 'commands/serve/self', 'integration/packages/'],
+  ...[
+    'cluster/commands/init/init',
+    'cluster/commands/objects/publish/',
+    'cluster/commands/serve/self',
+    'integration/packages/',
+  ],
   ...[
     'integration/binary/build',
     'integration/binary/demo',
     'integration/binary/each-check',
     'integration/binary/ipvs-drift',
   ],
-  ...['probe/files/', 'probe/host/log', 'probe/http/http', 'probe/net/', 'probe/programs/'],
-  ...['runtime/extra-opts', 'runtime/print'],
+  ...[
+    'checks/probe/files/',
+    'checks/probe/host/log',
+    'checks/probe/http/http',
+    'checks/probe/net/',
+    'checks/probe/programs/',
+    'cluster/probe/',
+  ],
+  ...['checks/runtime/extra-opts', 'checks/runtime/print'],
 ].map(place => `test/${place}`)
 
 /** The network of a container. Its interface leads nowhere, but `npm test` sees it, and tries in vain to leave. */

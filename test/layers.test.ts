@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
@@ -21,6 +22,8 @@ const files = listFiles('')
 
 interface Import {
   readonly from: string
+  /** The specifier as it is written. */
+  readonly written: string
   /** A path in this repository, or the name of a package or of a Node.js module. */
   readonly to: string
   /** An `import type`, which does not exist at run time. */
@@ -37,10 +40,20 @@ function importsOf(file: string): Import[] {
     .matchAll(statement)
   return [...found].map(([, type, named = '', dynamic]) => {
     const written = dynamic ?? named
-    const to = written.startsWith('.') ? relative(root, join(root, dirname(file), written)) : written
-    return { from: file, to, typeOnly: type !== undefined }
+    return { from: file, written, to: resolve(file, written), typeOnly: type !== undefined }
   })
 }
+
+function resolve(file: string, written: string): string {
+  if (written.startsWith('.')) return join(dirname(file), written)
+  if (written.startsWith('#')) return `lib/${packageOf(file)}/${written.slice(1)}`
+  return written.startsWith('@lvs/') ? relative(root, resolvePackage(written)) : written
+}
+
+const resolvePackage = createRequire(import.meta.url).resolve
+const packages = ['plugin', 'checks', 'cluster']
+const packageOf = (file: string) => /^lib\/([^/]+)\//.exec(file)?.[1]
+const readJson = (path: string) => JSON.parse(readFileSync(join(root, path), 'utf8'))
 
 const sources = files.filter(
   file => /^(lib|plugins|scripts|test)\/.*\.ts$/.test(file) && !file.endsWith('.d.ts'),
@@ -48,33 +61,45 @@ const sources = files.filter(
 const imports = sources.flatMap(importsOf)
 const show = ({ from, to }: Import) => `${from} imports ${to}`
 
-/** The rooms (folders) of lib/, lowest first. A room must not import from a higher one, not even types. */
-const rooms = [
-  'core',
-  'parsers',
-  'simulation',
-  'probe',
-  'runtime',
-  'balancers',
-  'checks',
-  'cluster',
-  'commands',
-]
-/** The level of a file. plugins/ is above lib/, and scripts/ and test/ are above plugins/. */
-function levelOf(file: string): number {
-  const [top, room = ''] = file.split('/')
-  return top === 'lib' ? rooms.indexOf(room) : rooms.length + (top === 'plugins' ? 0 : 1)
-}
-/** The folders of lib/cluster/, lowest first. The files at its top run them in order. */
-const steps = ['rules', 'wire', 'site', 'agent', 'look', 'model', 'predict', 'diagnose', 'tell', 'relay']
+const checks = 'ipvs-drift keepalived-config lvs-director lvs-realserver vip-conflict vip-ping vip-service'
 
-function stepOf(file: string): number {
-  const [, folder] = /^lib\/cluster\/([^/]+)\//.exec(file) ?? []
-  return folder === undefined ? steps.length : steps.indexOf(folder)
+/** The layers of each package, lowest first. A layer must not import from a higher one, not even types. */
+const layers: Readonly<Record<string, readonly string[]>> = {
+  plugin: ['text', 'result', 'options output run check.ts', 'exports'],
+  checks: [
+    'version.ts core',
+    'parsers',
+    'simulation',
+    'probe',
+    'runtime',
+    'balancers',
+    `shared ${checks} rules.ts findings.ts`,
+    'registry.ts',
+    'exports',
+  ],
+  cluster: [
+    ...['parsers', 'simulation', 'probe', 'balancers'],
+    ...['rules', 'wire', 'site', 'agent', 'look', 'model', 'predict', 'diagnose', 'tell', 'relay'],
+    // The other files at the top run the steps in order.
+    '*.ts',
+    'checks commands',
+    'registry.ts program.ts',
+  ],
 }
+
+function layerOf(file: string): number {
+  const [, name = '', top = ''] = file.split('/')
+  const find = (word: string) => (layers[name] ?? []).findIndex(each => each.split(' ').includes(word))
+  return find(top) < 0 && top.endsWith('.ts') ? find('*.ts') : find(top)
+}
+
+const inLib = imports.filter(({ from }) => from.startsWith('lib/'))
+const inOnePackage = inLib.filter(({ from, to }) => packageOf(from) === packageOf(to))
 
 /** The phase of a check that a file belongs to, by its name or its folder. Undefined for files that all phases share. */
-const phaseOf = (file: string) => /^lib\/checks\/.*?\b(gather|judge)\b/.exec(file)?.[1]
+const phaseOf = (file: string) => (isOfCheck(file) ? /\b(gather|judge)\b/.exec(file)?.[1] : undefined)
+const isOfCheck = (file: string) =>
+  packageOf(file) === 'checks' && layerOf(file) === layerOf('lib/checks/shared')
 /** Node.js modules without I/O, and packages that only parse or validate their arguments. */
 const pure = [
   'node:util',
@@ -86,16 +111,77 @@ const pure = [
   'zod',
   'node-netstat',
   'dns-packet',
+  'package.json',
 ]
 
 /** These files may do I/O. probe/host may not: it uses the probes, as the checks do. */
-const touchesWorld =
-  /^lib\/(?:probe\/(?!host\/)|runtime\/|commands\/(?!objects\/write\/|status\/(?:output|picture)\/))/
+const touchesWorld = new RegExp(
+  `^lib/(?:${[
+    'plugin/(?:run/|output/print|options/extra-opts/files)',
+    'checks/(?:probe/(?!host/)|runtime/)',
+    'cluster/(?:probe/(?:starter|share-routes)|commands/(?!objects/write/|status/(?:output|picture)/))',
+  ].join('|')})`,
+)
+
+describe('the packages', () => {
+  test('lib/ contains the three packages, and each of their files is in a layer', () => {
+    const own = sources.filter(file => file.startsWith('lib/'))
+    expect(new Set(own.map(packageOf))).toEqual(new Set(packages))
+    expect(own.filter(file => layerOf(file) < 0)).toEqual([])
+  })
+
+  test('a package or an entry point imports another package only by its name', () => {
+    const users = imports.filter(({ from, to }) => /^(?:lib|plugins)\//.test(from) && isOurs(to))
+    const across = users.filter(({ from, to }) => packageOf(from) !== packageOf(to))
+    expect(across.length).toBeGreaterThan(1000)
+    expect(across.filter(({ written }) => !written.startsWith('@lvs/')).map(show)).toEqual([])
+  })
+
+  test.each(packages)(
+    '%s declares exactly the packages that it imports, in the versions of the project',
+    name => {
+      const { dependencies = {} } = readJson(`lib/${name}/package.json`)
+      const used = inLib.flatMap(({ from, written }) =>
+        packageOf(from) === name ? (/^(?!node:)(?:@[\w-]+\/)?\w[\w-]*/.exec(written) ?? []) : [],
+      )
+      expect(new Set(Object.keys(dependencies))).toEqual(new Set(used))
+      const lower = packages.slice(0, packages.indexOf(name)).map(each => [`@lvs/${each}`, '*'])
+      expect({ ...readJson('package.json').devDependencies, ...Object.fromEntries(lower) }).toMatchObject(
+        dependencies,
+      )
+    },
+  )
+
+  test('no package extends the types of another one', () => {
+    const extending = sources.filter(
+      file => file.startsWith('lib/') && /\bdeclare (?:global|module '[.#@])/.test(code(file)),
+    )
+    expect(extending).toEqual([])
+  })
+
+  test('no import in a package climbs three directories', () => {
+    expect(inLib.filter(({ written }) => written.startsWith('../../../')).map(show)).toEqual([])
+  })
+
+  test('the plugin library knows nothing of LVS', () => {
+    const own = files.filter(file => file.startsWith('lib/plugin/') && file.endsWith('.ts'))
+    const known = /lvs|ipvs|keepalived|\bvip|\bdirectors?\b|real.?server|\bdoor\b/i
+    expect(own.filter(file => known.test(readFileSync(join(root, file), 'utf8')))).toEqual([])
+  })
+
+  test('the tests of the plugin library need no other package', () => {
+    const reached = new Set(sources.filter(file => file.startsWith('test/plugin/')))
+    const byFile = Map.groupBy(imports, ({ from }) => from)
+    for (const file of reached) for (const { to } of byFile.get(file) ?? []) reached.add(to)
+    expect([...reached].filter(file => /^lib\/(?!plugin\/)/.test(file))).toEqual([])
+  })
+})
 
 describe('dependencies point one way', () => {
   test('finds the imports of this file', () => {
     expect(importsOf('test/layers.test.ts').map(({ to }) => to)).toEqual([
       'node:fs',
+      'node:module',
       'node:path',
       'node:url',
       'vitest',
@@ -103,25 +189,13 @@ describe('dependencies point one way', () => {
     expect(imports.length).toBeGreaterThan(100)
   })
 
-  test('lib/ contains the nine rooms and nothing else', () => {
-    const found = new Set(sources.filter(file => file.startsWith('lib/')).map(file => file.split('/')[1]))
-    expect([...found].toSorted()).toEqual(rooms.toSorted())
-  })
-
-  test('no room imports from a higher one', () => {
-    const upwards = imports.filter(({ from, to }) => isOurs(to) && levelOf(to) > levelOf(from))
-    expect(upwards.map(show)).toEqual([])
-  })
-
-  test('no folder of lib/cluster imports from a higher one', () => {
-    const own = imports.filter(({ from, to }) => [from, to].every(each => each.startsWith('lib/cluster/')))
-    expect(own.filter(({ from }) => stepOf(from) < 0).map(show)).toEqual([])
-    expect(own.filter(({ from, to }) => stepOf(to) > stepOf(from)).map(show)).toEqual([])
+  test('no layer imports from a higher one', () => {
+    expect(inOnePackage.filter(({ from, to }) => layerOf(to) > layerOf(from)).map(show)).toEqual([])
   })
 
   test('only the model reads a look', () => {
     const readers = sources.filter(file =>
-      /^lib\/(?:cluster\/(?:predict|diagnose|tell)|commands\/(?:what-if\/output|status\/(?:page|picture)))\//.test(
+      /^lib\/cluster\/(?:predict|diagnose|tell|commands\/(?:what-if\/output|status\/(?:page|picture)))\//.test(
         file,
       ),
     )
@@ -150,12 +224,12 @@ describe('dependencies point one way', () => {
     const judging = imports.filter(
       ({ from, to }) => /^lib\/cluster\/look\//.test(from) && /rules\/cluster/.test(to),
     )
+    const above = sources.filter(file => /^lib\/cluster\/(?:model|predict|diagnose|tell)\//.test(file))
     const asking = imports.filter(
-      ({ from, to }) =>
-        /^lib\/cluster\/(?:model|predict|diagnose|tell)\//.test(from) &&
-        /^lib\/(?:cluster\/look\/|probe\/(?:probes|deadline))/.test(to),
+      ({ from, to }) => above.includes(from) && to.startsWith('lib/cluster/look/'),
     )
     expect([...judging, ...asking].map(show)).toEqual([])
+    expect(above.filter(file => /\b(?:Probes|Deadline)\b/.test(code(file)))).toEqual([])
   })
 
   test('there are no circular imports', () => {
@@ -167,49 +241,35 @@ describe('dependencies point one way', () => {
       // All phases need the options, rules and facts, so these belong to none.
       return phaseOf(to) !== undefined && phaseOf(from) !== phaseOf(to)
     })
-    expect(across.filter(({ from }) => from.startsWith('lib/checks/')).map(show)).toEqual([])
+    // check.ts joins the phases.
+    expect(across.filter(({ from }) => isOfCheck(from) && !from.endsWith('/check.ts')).map(show)).toEqual([])
   })
 
   test('only probe, runtime and the commands do I/O', () => {
     const others = imports.filter(({ from }) => /^(lib|plugins)\//.test(from) && !touchesWorld.test(from))
-    const doing = others.filter(
-      ({ to, typeOnly }) => !typeOnly && !isOurs(to) && !pure.includes(to) && to !== 'minimist',
-    )
+    const doing = others.filter(({ to, typeOnly }) => !typeOnly && !isOurs(to) && !pure.includes(to))
     expect(doing.map(show)).toEqual([])
   })
 
   test('only they use the process, its clock and its timers', () => {
     const processAccess =
       /\bprocess\.(?:argv|cwd|env|exit|exitCode|hrtime|kill|nextTick|on|stderr|stdin)\b|\bDate\.now\b|\bnew Date\(\)|\bset(?:Timeout|Interval|Immediate)\(|\bconsole\.|\bfetch\(/
-    // plugins/lvs-checks.ts reads the name that it was called by.
+    // lib/cluster/program.ts reads the name that it was called by.
     const candidates = sources.filter(
-      file => /^(lib|plugins)\//.test(file) && !touchesWorld.test(file) && file !== 'plugins/lvs-checks.ts',
+      file => /^(lib|plugins)\//.test(file) && !touchesWorld.test(file) && file !== 'lib/cluster/program.ts',
     )
     expect(candidates.filter(file => processAccess.test(code(file)))).toEqual([])
   })
 
-  test('only the command line uses minimist', () => {
-    const users = imports.filter(({ to }) => to === 'minimist').map(({ from }) => from)
-    expect(users).toEqual(['lib/runtime/cli/parse.ts'])
+  test('nothing imports an entry point in plugins/, because that would start it', () => {
+    expect(imports.filter(({ to }) => to.startsWith('plugins/')).map(show)).toEqual([])
   })
 
-  test('only the index of plugins, scripts and tests import plugins', () => {
-    const users = imports.filter(
-      ({ from, to }) => to.startsWith('plugins/') && !/^(plugins|scripts|test)\//.test(from),
-    )
-    expect(users.map(show)).toEqual([])
-    const siblings = imports.filter(
-      ({ from, to }) =>
-        /^plugins\/check_/.test(to) &&
-        from.startsWith('plugins/') &&
-        !['plugins/index.ts', 'plugins/parts.ts'].includes(from),
-    )
-    expect(siblings.map(show)).toEqual([])
-  })
-
-  test('no file re-exports another file', () => {
-    const barrels = sources.filter(file => /^export\s+(\*|\{[^}]*\}\s*from)/m.test(code(file)))
-    expect(barrels).toEqual([])
+  test('only the files in exports/ re-export, and they name each export', () => {
+    const barrels = sources.filter(file => /^export\s+(\*|(?:type )?\{[^}]*\}\s*from)/m.test(code(file)))
+    expect(
+      barrels.filter(file => !/^lib\/\w+\/exports\//.test(file) || code(file).includes('export *')),
+    ).toEqual([])
   })
 })
 

@@ -18,11 +18,13 @@ const readers = [
 const folders = [
   'lib/checks/**/judge.ts',
   'lib/checks/**/judge/*.ts',
-  'lib/checks/*.ts',
-  'lib/balancers/{*,*/{balancer,tree,connect}}.ts',
+  'lib/checks/shared/*.ts',
+  'lib/checks/balancers/{*,*/{balancer,tree,connect}}.ts',
+  'lib/cluster/balancers/*/tree.ts',
   'lib/cluster/{model,predict,diagnose,tell}/**/*.ts',
-  'lib/commands/{status,what-if,permissions}/**/*.ts',
-  'plugins/*.ts',
+  'lib/cluster/commands/{status,what-if,permissions}/**/*.ts',
+  'lib/checks/*/check.ts',
+  'lib/cluster/{checks/*,program}.ts',
 ]
 
 /** Each entry is a part of a line. */

@@ -1,7 +1,7 @@
 /** Collects the evidence about the servers that new files add: from their agents, or else from the look. */
 
-import { parseAddress } from '../core/address.ts'
-import { runInTurns } from '../probe/concurrency.ts'
+import { parseAddress } from '@lvs/checks/core'
+import { runInTurns } from '@lvs/checks/probe'
 import type { Asking } from './look/agents.ts'
 import { askNewServer } from './look/new-server.ts'
 import { nameTransport } from './look/transport.ts'

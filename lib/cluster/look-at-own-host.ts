@@ -1,4 +1,4 @@
-import type { Probes } from '../probe/probes.ts'
+import type { Probes } from '@lvs/checks/probe'
 import { gatherOwnHost } from './agent/own-host.ts'
 import type { Context } from './agent/run-check.ts'
 import { openSent, watchSettings } from './agent/settings/watch.ts'

@@ -1,4 +1,4 @@
-import type { Probes } from '../probe/probes.ts'
+import type { Probes } from '@lvs/checks/probe'
 import { openOfCluster } from './look/last-known.ts'
 import { listCertificates } from './model/certificates.ts'
 import type { ClusterOptions } from './site/options/options.ts'

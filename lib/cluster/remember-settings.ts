@@ -1,9 +1,7 @@
 /** Compares each host with its last look, and keeps a journal of the changes. root and the monitoring system share it. */
 
-import { limits } from '../core/limits.ts'
-import { openStored } from '../probe/files/stored-file.ts'
-import { storedFiles } from '../probe/files/stored-files.ts'
-import type { Probes } from '../probe/probes.ts'
+import { limits } from '@lvs/checks/core'
+import { openStored, type Probes, storedFiles } from '@lvs/checks/probe'
 import { type ClusterKey, makeKey } from './look/last-known.ts'
 import { type Cluster, keepCluster } from './model/cluster.ts'
 import { listStops } from './model/settings/stops.ts'

@@ -1,4 +1,4 @@
-import type { Probes } from '../probe/probes.ts'
+import type { Probes } from '@lvs/checks/probe'
 import type { ClusterKey } from './look/last-known.ts'
 import { openSightings } from './look/sightings.ts'
 import type { Cluster } from './model/cluster.ts'

@@ -1,8 +1,7 @@
 /** With --memory, the pager's memory is in the store, and the output only names its time. */
 
-import type { Finding } from '../core/finding.ts'
-import { listKeys, openStored } from '../probe/files/stored-file.ts'
-import type { Probes } from '../probe/probes.ts'
+import { listKeys, openStored, type Probes } from '@lvs/checks/probe'
+import type { Finding } from './rules/findings.ts'
 import type { ClusterOptions } from './site/options/options.ts'
 import { memoryLabel, writeReceipt } from './wire/memory.ts'
 

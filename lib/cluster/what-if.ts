@@ -1,11 +1,9 @@
 /** Answers the questions of `lvs-checks what-if`. */
 
-import { fix, orElse } from '../core/action.ts'
-import { advise } from '../core/nearest.ts'
-import { quoteWord } from '../core/shell-word.ts'
-import { joinWords, plural, quote } from '../core/text.ts'
-import { failure } from '../probe/outcome.ts'
-import { listTracked } from '../simulation/vrrp/trackers.ts'
+import { fix, orElse } from '@lvs/checks/core'
+import { failure } from '@lvs/checks/probe'
+import { listTracked } from '@lvs/checks/simulation'
+import { advise, joinWords, plural, quote, quoteWord } from '@lvs/plugin/text'
 import type { Context } from './agent/run-check.ts'
 import { askReload, askRestart } from './ask-reload.ts'
 import type { AskedCluster } from './look/agents.ts'

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { findProgram } from '../../lib/probe/programs/command.ts'
-import { registry } from '../../plugins/index.ts'
+import { findProgram } from '../../lib/checks/probe/programs/command.ts'
+import { registry } from '../../lib/cluster/registry.ts'
 import type { Command } from './launch.ts'
 import type { Ports } from './servers.ts'
 

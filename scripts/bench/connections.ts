@@ -1,5 +1,5 @@
 /** What the six checks cost if the IPVS table has few connections, and if it has many. */
-import { formatCount } from '../../lib/core/limits.ts'
+import { formatCount } from '../../lib/plugin/text/numbers.ts'
 import { fillTable, startDirector } from '../../test/lab/busy/director.ts'
 import { vip } from '../../test/lab/busy/shape/shape.ts'
 import { bootGuest } from '../../test/lab/machine/guest.ts'

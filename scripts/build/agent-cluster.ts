@@ -1,5 +1,5 @@
-import type { Check } from '../../lib/runtime/check.ts'
-import { defineClusterCheck } from '../../plugins/define-cluster.ts'
+import type { Check } from '../../lib/checks/runtime/check.ts'
+import { defineClusterCheck } from '../../lib/cluster/checks/define-cluster.ts'
 import { giveUp } from './gap.ts'
 
 /** check_lvs_cluster for the agent. Its usual call makes no diagnosis, and its key does not allow --relay. */

@@ -2,13 +2,14 @@
  * The reader behind the door runs on each director in each minute, or else `lvs-checks ssh-command`. This script has only their code,
  * so it starts faster than the program.
  */
-import type { Loaders } from '../../lib/commands/ssh/allowed.ts'
-import { runSshCommand } from '../../lib/commands/ssh/command.ts'
-import { delegateCommands } from '../../lib/probe/programs/command.ts'
-import { guardSelf } from '../../lib/probe/programs/kill-children.ts'
-import { Starter } from '../../lib/probe/programs/starter.ts'
-import { main, ownProcess } from '../../lib/runtime/main.ts'
-import { parts } from '../../plugins/parts.ts'
+
+import { delegateCommands } from '../../lib/checks/probe/programs/command.ts'
+import { guardSelf } from '../../lib/checks/probe/programs/kill-children.ts'
+import { parts } from '../../lib/checks/registry.ts'
+import { main, ownProcess } from '../../lib/checks/runtime/main.ts'
+import type { Loaders } from '../../lib/cluster/commands/ssh/allowed.ts'
+import { runSshCommand } from '../../lib/cluster/commands/ssh/command.ts'
+import { Starter } from '../../lib/cluster/probe/starter.ts'
 
 const checks: Loaders = {
   check_lvs_cluster: async () => (await import('./agent-cluster.ts')).check,
@@ -21,6 +22,6 @@ delegateCommands(new Starter().run)
 void main(async signal => {
   if (command === 'ssh-command')
     return runSshCommand(words, signal, ownProcess(), checks, globalThis.unansweredByDoor)
-  const { runReader } = await import('../../lib/commands/door/reader.ts')
+  const { runReader } = await import('../../lib/cluster/commands/door/reader.ts')
   return runReader(words[1] ?? '', signal, ownProcess(), checks)
 })

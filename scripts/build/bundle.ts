@@ -1,9 +1,11 @@
 import { readFileSync } from 'node:fs'
-import { dirname, join, relative } from 'node:path'
+import { createRequire } from 'node:module'
+import { dirname, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { type BuildOptions, build, type Plugin } from 'esbuild'
-import { isAgentCheck } from '../../lib/core/ssh-call.ts'
+import { isAgentCheck } from '../../lib/checks/core/ssh-call.ts'
 import type { Range } from './compile-ranges.ts'
+import { importDirectly } from './direct-imports.ts'
 import { unreachedByWarmCalls } from './warm-calls.ts'
 
 export const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))))
@@ -52,7 +54,7 @@ const asFunction = {
   banner: { js: '(function(require,calledCheck){' },
   footer: { js: '})' },
   // Only this `require` lets a module of Node use its code cache: see late-optimizing.ts.
-  define: { 'import.meta.main': 'false', 'process.getBuiltinModule': 'require' },
+  define: { 'process.getBuiltinModule': 'require' },
   // Code in vm.Script cannot use import(), so esbuild turns it into a lazy require.
   supported: { 'dynamic-import': false },
 } satisfies BuildOptions
@@ -72,9 +74,9 @@ function substituteImports(choose: (file: string) => Substitute | undefined): Pl
   return {
     name: 'substitute-imports',
     setup({ onResolve, onLoad }) {
-      onResolve({ filter: /\.ts$/ }, ({ path, resolveDir, kind }) => {
+      onResolve({ filter: /^[.#]|^@lvs\// }, ({ path, importer, kind }) => {
         if (kind !== 'dynamic-import') return undefined
-        const chosen: Substitute | undefined = choose(relative(root, join(resolveDir, path)))
+        const chosen: Substitute | undefined = choose(relative(root, createRequire(importer).resolve(path)))
         if (chosen === undefined) return undefined
         return chosen === 'gap' ? { path: chosen, namespace: 'gap' } : { path: chosen, external: true }
       })
@@ -93,10 +95,10 @@ export function bundleProgram(): Promise<string> {
 
 /** The checks that ask from outside never use the door, and seldom read keepalived.conf. */
 const forOutsideChecks: Readonly<Record<string, Substitute>> = {
-  'lib/runtime/door/call.ts': 'gap',
-  'lib/runtime/door/result.ts': 'gap',
-  'lib/parsers/keepalived/read.ts': 'config-reader',
-  'lib/probe/files/config-files.ts': 'config-reader',
+  'lib/checks/runtime/door/call.ts': 'gap',
+  'lib/checks/runtime/door/result.ts': 'gap',
+  'lib/checks/parsers/keepalived/read.ts': 'config-reader',
+  'lib/checks/probe/files/config-files.ts': 'config-reader',
 }
 
 /** One check alone starts faster, because V8 prepares each function of a script. */
@@ -104,10 +106,8 @@ export function bundleCheck(name: string): Promise<string> {
   if (name === 'check_lvs_cluster')
     return bundle({ ...asFunction, entryPoints: ['scripts/build/cluster-main.ts'], external: lazyLibraries })
   return bundle({
-    ...asModule,
+    ...asFunction,
     entryPoints: [`plugins/${name}.ts`],
-    // Such a script contains no other check.
-    define: { ...asModule.define, 'import.meta.main': 'true' },
     external: lazyLibraries,
     plugins: isAgentCheck(name) ? [] : [substituteImports(file => forOutsideChecks[file])],
   })
@@ -145,8 +145,8 @@ export function bundleKeeper(): Promise<string> {
 
 const reading: readonly string[] = [
   'lib/cluster/gather.ts',
-  'lib/probe/files/file.ts',
-  'lib/probe/files/store.ts',
+  'lib/checks/probe/files/file.ts',
+  'lib/checks/probe/files/store.ts',
 ]
 
 /**
@@ -194,6 +194,7 @@ async function bundleWithInputs(
   const { outputFiles, metafile } = await build({
     ...shared,
     ...options,
+    plugins: [...(options.plugins ?? []), importDirectly],
     metafile: true,
     absWorkingDir: root,
   })

@@ -1,9 +1,10 @@
 /** `lvs-checks ssh-command` begins with this small script. It only loads that of the agent if the door does not answer the call. */
 
-import { forwardCalls } from '../../lib/commands/ssh/stay.ts'
-import { Switch } from '../../lib/probe/signal.ts'
-import type { Unanswered } from '../../lib/runtime/door/call.ts'
-import { printResult } from '../../lib/runtime/print.ts'
+import { programService } from '../../lib/checks/core/program.ts'
+import type { Unanswered } from '../../lib/checks/runtime/door/call.ts'
+import { forwardCalls } from '../../lib/cluster/commands/ssh/stay.ts'
+import { printResult } from '../../lib/plugin/output/print.ts'
+import { Switch } from '../../lib/plugin/run/signal.ts'
 
 declare global {
   /** For the script of the agent, which shares no module with this one. */
@@ -11,7 +12,8 @@ declare global {
 }
 
 void forwardCalls(process.argv.slice(3), new Switch()).then(answer => {
-  if (answer && 'exitCode' in answer) process.exit(printResult(answer, Number.POSITIVE_INFINITY))
+  if (answer && 'exitCode' in answer)
+    process.exit(printResult(programService, answer, Number.POSITIVE_INFINITY))
   globalThis.unansweredByDoor = answer
   require('agent')
 })

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
-import { findProgram } from '../../lib/probe/programs/command.ts'
+import { findProgram } from '../../lib/checks/probe/programs/command.ts'
 import { root } from './bundle.ts'
 
 export const architectures = ['x64', 'arm64'] as const
@@ -17,9 +17,9 @@ export class BuildProblem extends Error {}
 const cache = join(root, 'node_modules/.cache/lvs-checks')
 const run = promisify(execFile)
 
-/** The version of Node in lib/package.json, which the binaries contain. */
+/** The version of Node in packaging/node/package.json, which the binaries contain. */
 export function nodeVersion(): string {
-  const manifest = JSON.parse(readFileSync(join(root, 'lib/package.json'), 'utf8')) as {
+  const manifest = JSON.parse(readFileSync(join(root, 'packaging/node/package.json'), 'utf8')) as {
     optionalDependencies: Record<string, string>
   }
   const version = manifest.optionalDependencies[`node-linux-${process.arch}`]

@@ -1,5 +1,5 @@
 /** This script prints a result that another run has made, so it needs no diagnosis. */
-import { defineClusterCheck } from '../../plugins/define-cluster.ts'
+import { defineClusterCheck } from '../../lib/cluster/checks/define-cluster.ts'
 import { giveUp } from './gap.ts'
 import { runQuick } from './quick.ts'
 

@@ -3,10 +3,11 @@
  * So a quick script runs the same check with only a part of its code. If a call needs more, the whole check starts it again.
  * That is safe, because a quick script can neither write a file nor ask a host.
  */
-import { Switch } from '../../lib/probe/signal.ts'
-import type { Check } from '../../lib/runtime/check.ts'
-import { ownProcess } from '../../lib/runtime/main.ts'
-import { run, type Surroundings } from '../../lib/runtime/run.ts'
+
+import type { Check, Surroundings } from '../../lib/checks/runtime/check.ts'
+import { ownProcess } from '../../lib/checks/runtime/main.ts'
+import { run } from '../../lib/plugin/run/run.ts'
+import { Switch } from '../../lib/plugin/run/signal.ts'
 import { hasGivenUp } from './gap.ts'
 
 export function runQuick(check: Check): void {

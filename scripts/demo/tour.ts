@@ -1,6 +1,6 @@
 /** What the demo shows. It must fit on two screens: 100 lines of 100 columns, with the lines of npm. */
 
-import { exitCodes } from '../../lib/core/state.ts'
+import { exitCodes } from '../../lib/plugin/result/state.ts'
 import { addresses, startCluster } from './servers.ts'
 import { endCleanly, showCheck, showHeading, showReplay, showWhole } from './show.ts'
 

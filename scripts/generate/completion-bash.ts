@@ -1,4 +1,4 @@
-import type { Check } from '../../lib/runtime/check.ts'
+import type { Check } from '../../lib/checks/runtime/check.ts'
 import { type Completed, completedOf, programWords, spellings, takesWord, valuesOf } from './completion.ts'
 
 /**

@@ -1,5 +1,5 @@
-import type { Check } from '../../lib/runtime/check.ts'
-import type { Option } from '../../lib/runtime/cli/option.ts'
+import type { Check } from '../../lib/checks/runtime/check.ts'
+import type { Option } from '../../lib/plugin/options/option.ts'
 import { type Completed, completedOf, programWords, spellings, valuesOf } from './completion.ts'
 
 /**

@@ -1,6 +1,11 @@
-import type { Keyword, Keywords } from '../../lib/parsers/keepalived/keyword.ts'
-import { rootKeywords } from '../../lib/parsers/keepalived/keywords/root.ts'
-import { changes, isNewer, newestVersion, oldestVersion } from '../../lib/parsers/keepalived/version.ts'
+import type { Keyword, Keywords } from '../../lib/checks/parsers/keepalived/keyword.ts'
+import { rootKeywords } from '../../lib/checks/parsers/keepalived/keywords/root.ts'
+import {
+  changes,
+  isNewer,
+  newestVersion,
+  oldestVersion,
+} from '../../lib/checks/parsers/keepalived/version.ts'
 import { type Difference, differences } from '../../test/oracle/differences.ts'
 
 interface Row {

@@ -1,4 +1,4 @@
-import { type Source, sources } from '../../lib/core/permissions.ts'
+import { type Source, sources } from '../../lib/checks/core/permissions.ts'
 
 /** docs/reference/permissions.md: `lvs-checks permissions`, and the sources that some hosts close. */
 export function renderPermissionsPage(): string {

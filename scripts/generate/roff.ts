@@ -1,4 +1,4 @@
-import { wrap } from '../../lib/runtime/cli/help.ts'
+import { wrap } from '../../lib/plugin/options/help.ts'
 
 /** Text and macros of man(7). */
 

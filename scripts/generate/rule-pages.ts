@@ -1,5 +1,7 @@
-import { type OrderOfWork, ordersOfWork } from '../../lib/commands/explain/order-of-work.ts'
-import type { Pages } from '../../lib/commands/explain/pages.ts'
+import type { Rule } from '../../lib/checks/core/rule.ts'
+import type { Check } from '../../lib/checks/runtime/check.ts'
+import { type OrderOfWork, ordersOfWork } from '../../lib/cluster/commands/explain/order-of-work.ts'
+import type { Pages } from '../../lib/cluster/commands/explain/pages.ts'
 import {
   escapeText,
   labels,
@@ -8,10 +10,8 @@ import {
   type Remedy,
   type Section,
   type Step,
-} from '../../lib/commands/explain/remedy.ts'
-import { aboutAdvice, describeCases, stateOf } from '../../lib/commands/explain/render.ts'
-import type { Rule } from '../../lib/core/rule.ts'
-import type { Check } from '../../lib/runtime/check.ts'
+} from '../../lib/cluster/commands/explain/remedy.ts'
+import { aboutAdvice, describeCases, stateOf } from '../../lib/cluster/commands/explain/render.ts'
 
 /** A rule of one check. Several checks may have a rule with the same id. */
 interface Entry {

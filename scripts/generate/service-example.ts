@@ -1,19 +1,19 @@
-import { type Call, readCall, wordsOf } from '../../lib/cluster/site/options/call.ts'
+import { systems } from '../../lib/checks/core/systems.ts'
+import type { AnyMode, Check } from '../../lib/checks/runtime/check.ts'
 import {
   icingaCommandName,
   icingaVariables,
   nagiosCommandName,
-} from '../../lib/commands/objects/write/command-names.ts'
+} from '../../lib/cluster/commands/objects/write/command-names.ts'
 import {
   icingaString,
   macroFree,
   nagiosArgument,
   nagiosText,
   nrpeLine,
-} from '../../lib/commands/objects/write/escape.ts'
-import { addressOption } from '../../lib/commands/objects/write/nagios-commands.ts'
-import { systems } from '../../lib/core/systems.ts'
-import type { AnyMode, Check } from '../../lib/runtime/check.ts'
+} from '../../lib/cluster/commands/objects/write/escape.ts'
+import { addressOption } from '../../lib/cluster/commands/objects/write/nagios-commands.ts'
+import { type Call, readCall, wordsOf } from '../../lib/cluster/site/options/call.ts'
 
 /** The VIP of the examples. It is the address of the host, so the service does not name it. */
 const vip = '192.0.2.10'

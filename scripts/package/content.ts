@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { registry } from '../../plugins/index.ts'
+import { registry } from '../../lib/cluster/registry.ts'
 import { root } from '../build/bundle.ts'
 import { program } from '../build/output.ts'
 import { renderCopyright } from './copyright.ts'

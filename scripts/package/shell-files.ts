@@ -1,5 +1,5 @@
-import type { Check } from '../../lib/runtime/check.ts'
-import { registry } from '../../plugins/index.ts'
+import type { Check } from '../../lib/checks/runtime/check.ts'
+import { registry } from '../../lib/cluster/registry.ts'
 import { renderBashCompletion } from '../generate/completion-bash.ts'
 import { renderZshCompletion } from '../generate/completion-zsh.ts'
 import { renderManPages } from '../generate/man-page.ts'

@@ -1,16 +1,22 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { success } from '../../lib/checks/probe/outcome.ts'
+import type { Probes } from '../../lib/checks/probe/probes.ts'
+import { parts } from '../../lib/checks/registry.ts'
+import { runWhatIf } from '../../lib/cluster/commands/what-if/command.ts'
 import { gatherCluster } from '../../lib/cluster/gather.ts'
 import { clusterOptions } from '../../lib/cluster/site/options/options.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
-import { runWhatIf } from '../../lib/commands/what-if/command.ts'
-import { success } from '../../lib/probe/outcome.ts'
-import type { Probes } from '../../lib/probe/probes.ts'
-import { commonOptions } from '../../lib/runtime/cli/common.ts'
-import { defaultsOf } from '../../lib/runtime/cli/parse.ts'
-import { startDeadline } from '../../lib/runtime/clock.ts'
-import { parts } from '../../plugins/parts.ts'
+import { commonOptions } from '../../lib/plugin/options/common.ts'
+import { defaultsOf } from '../../lib/plugin/options/parse.ts'
+import { startDeadline } from '../../lib/plugin/run/clock.ts'
+import { openLook } from '../lab/runner/look-files.ts'
+import { makeTimedStore } from '../support/probes.ts'
+import { bySweep } from '../support/sweep.ts'
+import { listAllWords } from './agreement/decisions.ts'
+import { listMismatches } from './agreement/mismatches.ts'
+import { Views } from './agreement/views.ts'
 import {
   balancing,
   type Director,
@@ -19,13 +25,7 @@ import {
   siteFile,
   stopped,
   tracking,
-} from '../checks/lvs-failover/cluster.ts'
-import { openLook } from '../lab/runner/look-files.ts'
-import { makeTimedStore } from '../support/probes.ts'
-import { bySweep } from '../support/sweep.ts'
-import { listAllWords } from './agreement/decisions.ts'
-import { listMismatches } from './agreement/mismatches.ts'
-import { Views } from './agreement/views.ts'
+} from './lvs-failover/cluster.ts'
 import { reportOf } from './support.ts'
 
 // Whole runs, whose agents answer without a packet. TEST_SEED=N tries other clusters.

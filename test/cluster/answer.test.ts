@@ -1,13 +1,13 @@
 import { randomBytes, randomInt } from 'node:crypto'
 import { deflateSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { publishPool } from '../../lib/balancers/program.ts'
-import { borders, type Traffic } from '../../lib/balancers/traffic/traffic.ts'
+import { publishPool } from '../../lib/checks/balancers/program.ts'
+import { borders, type Traffic } from '../../lib/checks/balancers/traffic/traffic.ts'
+import type { TableRow } from '../../lib/checks/simulation/situation.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { findExceededLimit, readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import { writeAnswer } from '../../lib/cluster/wire/write-answer.ts'
-import type { TableRow } from '../../lib/simulation/situation.ts'
-import { makePool } from '../balancers/trees.ts'
+import { makePool } from '../checks/balancers/trees.ts'
 import { recorded } from './support.ts'
 
 const whole = recorded('keepalived-killed')

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { parts } from '../../lib/checks/registry.ts'
+import { world } from '../../lib/checks/runtime/real-probes.ts'
+import { runStatus } from '../../lib/cluster/commands/status/command.ts'
+import { runWhatIf } from '../../lib/cluster/commands/what-if/command.ts'
 import { readSavedLook } from '../../lib/cluster/wire/saved-look.ts'
-import { runStatus } from '../../lib/commands/status/command.ts'
-import { runWhatIf } from '../../lib/commands/what-if/command.ts'
-import { world } from '../../lib/runtime/real-probes.ts'
-import { parts } from '../../plugins/parts.ts'
 import { ask } from './pager/support.ts'
 
 /** `status --save` wrote these looks at a pair with a real HAProxy. */

@@ -1,9 +1,9 @@
 // An alarm fits on a phone. These tests count the lines as they are printed.
 
 import { beforeAll, describe, expect, test } from 'vitest'
+import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
+import { renderStatus } from '../../lib/cluster/commands/status/output/text.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
-import { makeStatus } from '../../lib/commands/status/output/status.ts'
-import { renderStatus } from '../../lib/commands/status/output/text.ts'
 import { openLook } from '../lab/runner/look-files.ts'
 import { readLook } from '../lab/runner/recorded.ts'
 import { bySweep } from '../support/sweep.ts'

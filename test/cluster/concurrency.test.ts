@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { runInTurns, waitUntilIdle } from '../../lib/probe/concurrency.ts'
+import { runInTurns, waitUntilIdle } from '../../lib/checks/probe/concurrency.ts'
 import { makeManualDeadline } from '../support/deadline.ts'
 
 const never = new Promise<object>(() => undefined)

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { compareModels } from '../../lib/checks/keepalived-config/pair/gather/compare.ts'
 import { targetsOfModel } from '../../lib/checks/lvs-realserver/expected/targets.ts'
+import { check } from '../../lib/cluster/checks/lvs-cluster.ts'
 import { assumeHealthyHosts, type Cluster, makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { predictFailure, predictFailures } from '../../lib/cluster/predict/failures.ts'
 import { predictStop } from '../../lib/cluster/predict/planned-work.ts'
@@ -9,8 +10,9 @@ import { nameDirectors } from '../../lib/cluster/site/file/directors.ts'
 import { emptySite } from '../../lib/cluster/site/file/site.ts'
 import { optionsOfLeader } from '../../lib/cluster/site/plan/director-calls.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
-import { examine, readCall } from '../../lib/runtime/run.ts'
-import { check } from '../../plugins/check_lvs_cluster.ts'
+import { readCall } from '../../lib/plugin/run/call.ts'
+import { examine } from '../../lib/plugin/run/run.ts'
+import { modelOf } from './description/support.ts'
 import {
   type Director,
   instance,
@@ -21,8 +23,7 @@ import {
   stopped,
   tracking,
   vip,
-} from '../checks/lvs-failover/cluster.ts'
-import { modelOf } from './description/support.ts'
+} from './lvs-failover/cluster.ts'
 import { reportOf } from './support.ts'
 
 async function gather(directors: readonly Director[], site = ''): Promise<Cluster> {

@@ -1,14 +1,13 @@
 // An agent does not load the schema of its answer, because zod would slow down each run. These tests hold it to the schema.
 
-import { readFileSync } from 'node:fs'
-import { dirname, join, relative } from 'node:path'
 import { expect, test } from 'vitest'
 import { findOutput } from '../../lib/cluster/wire/outputs.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
-import { splitWords } from '../../lib/core/shell-word.ts'
+import { splitWords } from '../../lib/plugin/text/shell-word.ts'
 import { readRecordings } from '../checks/readers/recording.ts'
 import { replay } from '../checks/readers/replay.ts'
 import { situations } from '../checks/readers/situations.ts'
+import { listBundled } from '../support/bundled.ts'
 
 const recordings = readRecordings()
 const ofAgents = Object.entries(situations).filter(([, { call }]) => !call.startsWith('check_vip_ping'))
@@ -37,18 +36,9 @@ test.each(ofAgents)(
   },
 )
 
-test('the results of an agent do not need zod', () => {
-  const root = join(import.meta.dirname, '../..')
+test('the results of an agent do not need zod', async () => {
   const first = ['plugins/check_lvs_cluster.ts', 'lib/cluster/gather.ts', 'lib/cluster/agent/answer.ts']
-  const loaded = new Set(first.map(each => join(root, each)))
-  const withZod: string[] = []
-  for (const file of loaded)
-    for (const [, to = ''] of readFileSync(file, 'utf8').matchAll(
-      /^(?:import|export) (?!type )[^'=(]*from '([^']*)'/gm,
-    )) {
-      if (to === 'zod') withZod.push(relative(root, file))
-      if (to.startsWith('.')) loaded.add(join(dirname(file), to))
-    }
-  expect(loaded).toContain(join(root, 'lib/cluster/wire/write-answer.ts'))
-  expect(withZod).toEqual([])
+  const loaded = await listBundled(first, 'at the start')
+  expect(loaded).toContain('lib/cluster/wire/write-answer.ts')
+  expect(loaded.filter(file => file.includes('/zod/'))).toEqual([])
 })

@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest'
+import { look } from '../../lib/checks/core/action.ts'
+import type { FindingOf } from '../../lib/checks/core/finding.ts'
+import { withGaps } from '../../lib/checks/runtime/gaps.ts'
 import { withoutUntested } from '../../lib/cluster/agent/own-services.ts'
 import { summarize } from '../../lib/cluster/agent/summarize.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import { writeAnswer } from '../../lib/cluster/wire/write-answer.ts'
-import { look } from '../../lib/core/action.ts'
-import { group, state } from '../../lib/core/finding.ts'
-import { renderText } from '../../lib/core/render.ts'
-import { withGaps } from '../../lib/runtime/gaps.ts'
+import { renderText } from '../../lib/plugin/output/render.ts'
+import { group, state } from '../../lib/plugin/result/finding.ts'
 import { diagnose } from './diagnose.ts'
 import { healthy } from './support.ts'
 
@@ -63,6 +64,10 @@ test('the sentence about a cluster counts only the services that got a request',
 
 test('a standby that was not tested is not a fault of the cluster', () => {
   const untested = { ...state('UNKNOWN', 'not tested'), values: { role: 'untested' as const } }
-  const report = { check: 'check_lvs_realserver', target: '', ...summarize(group('x', [untested])) }
+  const report = {
+    check: 'check_lvs_realserver',
+    target: '',
+    ...summarize(group<FindingOf>('x', [untested])),
+  }
   expect(withoutUntested(report)).toMatchObject({ state: 'OK', problems: [] })
 })

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import type { LocalFacts } from '../../lib/checks/lvs-director/facts.ts'
 import { digest } from '../../lib/checks/lvs-director/log/gather.ts'
+import { success } from '../../lib/checks/probe/outcome.ts'
 import { describePast } from '../../lib/cluster/agent/history.ts'
 import type { Report } from '../../lib/cluster/wire/answer.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
-import { success } from '../../lib/probe/outcome.ts'
-import { clock, timed } from '../parsers/log/support.ts'
+import { clock, timed } from '../checks/parsers/log/support.ts'
 import { describeFirst, diagnose } from './diagnose.ts'
 import { healthy, recorded, reportOf, withReports } from './support.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { dependencies, linksOf } from '../../lib/checks/dependencies.ts'
-import type { Part } from '../../lib/core/part.ts'
-import { troubleKinds } from '../../lib/parsers/log/troubles.ts'
+import type { Part } from '../../lib/checks/core/part.ts'
+import { troubleKinds } from '../../lib/checks/parsers/log/troubles.ts'
+import { dependencies, linksOf } from '../../lib/checks/shared/dependencies.ts'
 import { checks } from '../support/contract.ts'
 
 const rules = checks.flatMap(check => Object.entries(check.rules))

@@ -1,6 +1,7 @@
 /** Directors that are real servers too. lvs1 has the address 192.0.2.1, and lvs2 has 192.0.2.2. */
 import { describe, expect, test } from 'vitest'
 import { compareModels } from '../../lib/checks/keepalived-config/pair/gather/compare.ts'
+import { check } from '../../lib/cluster/checks/lvs-cluster.ts'
 import { narrowModel } from '../../lib/cluster/look/choose-source.ts'
 import { type Cluster, makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { predictFailure, predictFailures } from '../../lib/cluster/predict/failures.ts'
@@ -9,10 +10,10 @@ import { type Prediction, stateOf } from '../../lib/cluster/predict/prediction.t
 import { emptySite } from '../../lib/cluster/site/file/site.ts'
 import { makePlan } from '../../lib/cluster/site/plan/make-plan.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
-import { examine, readCall } from '../../lib/runtime/run.ts'
-import { check } from '../../plugins/check_lvs_cluster.ts'
-import { type Director, instance, probesOf, siteFile, stopped, vip } from '../checks/lvs-failover/cluster.ts'
+import { readCall } from '../../lib/plugin/run/call.ts'
+import { examine } from '../../lib/plugin/run/run.ts'
 import { modelOf } from './description/support.ts'
+import { type Director, instance, probesOf, siteFile, stopped, vip } from './lvs-failover/cluster.ts'
 
 const [lvs1, lvs2, web1] = ['192.0.2.1', '192.0.2.2', '192.0.2.21']
 

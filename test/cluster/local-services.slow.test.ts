@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { renderFiles } from '../../lib/commands/objects/write/render.ts'
+import { renderFiles } from '../../lib/cluster/commands/objects/write/render.ts'
 import {
   addressOf,
   type Director,

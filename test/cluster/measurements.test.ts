@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
+import { findFirstExpiry } from '../../lib/cluster/commands/status/page/certificates.ts'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { listTables, listTakeovers } from '../../lib/cluster/tell/measurements.ts'
 import type { Instance, Past, View } from '../../lib/cluster/wire/answer.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
-import { findFirstExpiry } from '../../lib/commands/status/page/certificates.ts'
 import { healthy, recorded } from './support.ts'
 
 const web = 'TCP 192.0.2.10:80'

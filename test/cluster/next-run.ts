@@ -1,12 +1,12 @@
+import type { Probes } from '../../lib/checks/probe/probes.ts'
 import { loadSightings, type SightingOptions } from '../../lib/cluster/look/sightings.ts'
 import { takeOver } from '../../lib/cluster/look/take-over.ts'
 import { keepCluster } from '../../lib/cluster/model/cluster.ts'
 import { savePast } from '../../lib/cluster/save-past.ts'
 import { clusterOptions } from '../../lib/cluster/site/options/options.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
-import type { Probes } from '../../lib/probe/probes.ts'
-import { commonOptions } from '../../lib/runtime/cli/common.ts'
-import { defaultsOf } from '../../lib/runtime/cli/parse.ts'
+import { commonOptions } from '../../lib/plugin/options/common.ts'
+import { defaultsOf } from '../../lib/plugin/options/parse.ts'
 
 /** Treats a recording as the next run of a monitoring host: it gets the stored past, and continues it. */
 export async function playRun(

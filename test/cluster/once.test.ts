@@ -1,5 +1,12 @@
 import { randomBytes } from 'node:crypto'
 import { afterEach, describe, expect, test, vi } from 'vitest'
+import { readConfigOf } from '../../lib/checks/parsers/keepalived/read.ts'
+import { listProcesses } from '../../lib/checks/probe/host/processes.ts'
+import { failure, success } from '../../lib/checks/probe/outcome.ts'
+import type { Probes } from '../../lib/checks/probe/probes.ts'
+import { shareSources } from '../../lib/checks/probe/share.ts'
+import { parts } from '../../lib/checks/registry.ts'
+import { world } from '../../lib/checks/runtime/real-probes.ts'
 import { gatherCluster } from '../../lib/cluster/gather.ts'
 import { type ClusterOptions, clusterOptions } from '../../lib/cluster/site/options/options.ts'
 import { readDescription } from '../../lib/cluster/wire/description/read.ts'
@@ -7,26 +14,12 @@ import { splitAnswers } from '../../lib/cluster/wire/envelope.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import { addAnswers } from '../../lib/cluster/wire/write-answer.ts'
-import { readConfigOf } from '../../lib/parsers/keepalived/read.ts'
-import { listProcesses } from '../../lib/probe/host/processes.ts'
-import { failure, success } from '../../lib/probe/outcome.ts'
-import type { Probes } from '../../lib/probe/probes.ts'
-import { shareSources } from '../../lib/probe/share.ts'
-import { commonOptions } from '../../lib/runtime/cli/common.ts'
-import { defaultsOf } from '../../lib/runtime/cli/parse.ts'
-import { world } from '../../lib/runtime/real-probes.ts'
-import { parts } from '../../plugins/parts.ts'
-import {
-  balancing,
-  type Director,
-  instance,
-  pair,
-  probesOf,
-  siteFile,
-} from '../checks/lvs-failover/cluster.ts'
+import { commonOptions } from '../../lib/plugin/options/common.ts'
+import { defaultsOf } from '../../lib/plugin/options/parse.ts'
 import { makeManualDeadline } from '../support/deadline.ts'
 import { makeStore, probesThatAnswer } from '../support/probes.ts'
 import { makeFolder } from '../support/temporary.ts'
+import { balancing, type Director, instance, pair, probesOf, siteFile } from './lvs-failover/cluster.ts'
 
 const missing = failure('missing', 'it does not exist')
 

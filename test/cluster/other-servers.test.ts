@@ -1,6 +1,7 @@
 /** From the IPVS table of a director to the services of its cluster. The lab plays the same with real IPVS. */
 
 import { describe, expect, test } from 'vitest'
+import type { Probes } from '../../lib/checks/probe/probes.ts'
 import { describeSelf } from '../../lib/cluster/agent/describe/describe-self.ts'
 import { findOwnCalls } from '../../lib/cluster/agent/own-calls.ts'
 import { assessStart, changeDirector } from '../../lib/cluster/predict/assess.ts'
@@ -14,8 +15,7 @@ import { selectOtherServers } from '../../lib/cluster/site/plan/other-servers.ts
 import type { Description } from '../../lib/cluster/wire/description/description.ts'
 import { readDescription } from '../../lib/cluster/wire/description/read.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
-import type { Deadline } from '../../lib/probe/deadline.ts'
-import type { Probes } from '../../lib/probe/probes.ts'
+import type { Deadline } from '../../lib/plugin/run/deadline.ts'
 import { titles } from '../checks/ipvs-drift/situations.ts'
 import { openLook } from '../lab/runner/look-files.ts'
 import { readRecording } from '../lab/runner/recordings.ts'

@@ -1,33 +1,26 @@
 /** Databases on the directors and behind IPVS, with given answers. test/scenarios/booted/ has the recorded ones behind HAProxy. */
 
 import { expect, test } from 'vitest'
+import type { DatabaseResult } from '../../lib/checks/core/observed.ts'
+import { follows, type Replication } from '../../lib/checks/core/replication.ts'
+import type { Condition } from '../../lib/checks/parsers/exchange/condition.ts'
+import type { Standing } from '../../lib/checks/parsers/exchange/standing.ts'
+import { success } from '../../lib/checks/probe/outcome.ts'
+import type { Probes } from '../../lib/checks/probe/probes.ts'
+import { check } from '../../lib/cluster/checks/lvs-cluster.ts'
 import { listReplicas } from '../../lib/cluster/look/replicas.ts'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { predictFailures } from '../../lib/cluster/predict/failures.ts'
 import { stateOf } from '../../lib/cluster/predict/prediction.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
-import type { DatabaseResult } from '../../lib/core/observed.ts'
-import { follows, type Replication } from '../../lib/core/replication.ts'
-import type { Condition } from '../../lib/parsers/exchange/condition.ts'
-import type { Standing } from '../../lib/parsers/exchange/standing.ts'
-import { success } from '../../lib/probe/outcome.ts'
-import type { Probes } from '../../lib/probe/probes.ts'
-import { examine, readCall } from '../../lib/runtime/run.ts'
-import { check } from '../../plugins/check_lvs_cluster.ts'
-import {
-  balancing,
-  type Director,
-  instance,
-  pair,
-  probesOf,
-  siteFile,
-  vip,
-} from '../checks/lvs-failover/cluster.ts'
+import { readCall } from '../../lib/plugin/run/call.ts'
+import { examine } from '../../lib/plugin/run/run.ts'
 import { askWhatIf } from '../lab/runner/answers.ts'
 import { openLook } from '../lab/runner/look-files.ts'
 import { readLook } from '../lab/runner/recorded.ts'
 import { makeStore } from '../support/probes.ts'
 import { diagnose } from './diagnose.ts'
+import { balancing, type Director, instance, pair, probesOf, siteFile, vip } from './lvs-failover/cluster.ts'
 import { ask as askPager } from './pager/support.ts'
 
 const site: string = `services: { "${vip}:80": { check: redis } }\nfailover-tested: [${vip}]`

@@ -1,7 +1,7 @@
+import { parts } from '../../lib/checks/registry.ts'
+import { runStatus } from '../../lib/cluster/commands/status/command.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
-import { runStatus } from '../../lib/commands/status/command.ts'
-import { parts } from '../../plugins/parts.ts'
-import { type Director, probesOf, siteFile } from '../checks/lvs-failover/cluster.ts'
+import { type Director, probesOf, siteFile } from './lvs-failover/cluster.ts'
 
 /** The look of a live run of `status`, whose agents answer without a packet. */
 export async function lookAt(

@@ -1,10 +1,10 @@
 /** record-shared-causes.ts has saved these snapshots, and describes their pair. In `blog`, its back end refuses connections. */
 
 import { describe, expect, it } from 'vitest'
+import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { type Memory, readMemory, writeMemory } from '../../lib/cluster/wire/memory.ts'
-import { makeStatus } from '../../lib/commands/status/output/status.ts'
 import { showStatus } from '../lab/runner/answers.ts'
 import { openLook, readTexts } from '../lab/runner/look-files.ts'
 import { readLook } from '../lab/runner/recorded.ts'

@@ -1,10 +1,12 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
+import { failure, success } from '../../lib/checks/probe/outcome.ts'
+import type { Probes } from '../../lib/checks/probe/probes.ts'
+import { check as cluster } from '../../lib/cluster/checks/lvs-cluster.ts'
+import { check as failover } from '../../lib/cluster/checks/lvs-failover.ts'
 import { addAnswers } from '../../lib/cluster/wire/write-answer.ts'
-import { failure, success } from '../../lib/probe/outcome.ts'
-import type { Probes } from '../../lib/probe/probes.ts'
-import { run } from '../../lib/runtime/run.ts'
-import { check as cluster } from '../../plugins/check_lvs_cluster.ts'
-import { check as failover } from '../../plugins/check_lvs_failover.ts'
+import { run } from '../../lib/plugin/run/run.ts'
+import { makeStore } from '../support/probes.ts'
+import { bySweep } from '../support/sweep.ts'
 import {
   balancing,
   type Director,
@@ -13,9 +15,7 @@ import {
   siteFile,
   stopped,
   tracking,
-} from '../checks/lvs-failover/cluster.ts'
-import { makeStore } from '../support/probes.ts'
-import { bySweep } from '../support/sweep.ts'
+} from './lvs-failover/cluster.ts'
 import { findHandover } from './pager/support.ts'
 
 const healthy = pair(balancing())

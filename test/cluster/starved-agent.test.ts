@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest'
+import { check } from '../../lib/cluster/checks/lvs-cluster.ts'
 import { explainNrpe, explainSsh } from '../../lib/cluster/look/explain.ts'
 import { emptySite } from '../../lib/cluster/site/file/site.ts'
-import { overload } from '../../lib/probe/overload.ts'
-import { readCall, reportUnfinished } from '../../lib/runtime/run.ts'
-import { check } from '../../plugins/check_lvs_cluster.ts'
+import { readCall } from '../../lib/plugin/run/call.ts'
+import { overload } from '../../lib/plugin/run/overload.ts'
+import { reportUnfinished } from '../../lib/plugin/run/run.ts'
 
 test('an agent without a processor is reported as overloaded, by NRPE and by ssh', () => {
   const call = readCall(check, ['--agent'])

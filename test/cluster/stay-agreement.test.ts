@@ -2,15 +2,21 @@ import { describe, expect, test } from 'vitest'
 import { compareFailovers } from '../../lib/checks/keepalived-config/pair/gather/failover.ts'
 import { playFailures } from '../../lib/checks/keepalived-config/pair/gather/trials.ts'
 import { compareWeights } from '../../lib/checks/keepalived-config/pair/gather/weights.ts'
+import { readConfig } from '../../lib/checks/parsers/keepalived/read.ts'
+import type { PingRequest } from '../../lib/checks/probe/net/ping.ts'
+import { success } from '../../lib/checks/probe/outcome.ts'
+import { check } from '../../lib/cluster/checks/lvs-failover.ts'
+import { describeReason } from '../../lib/cluster/commands/status/output/data.ts'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { predictFailure } from '../../lib/cluster/predict/failures.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
-import { describeReason } from '../../lib/commands/status/output/data.ts'
-import { spell } from '../../lib/core/phrase.ts'
-import { readConfig } from '../../lib/parsers/keepalived/read.ts'
-import { success } from '../../lib/probe/outcome.ts'
-import { examine, readCall } from '../../lib/runtime/run.ts'
-import { check } from '../../plugins/check_lvs_failover.ts'
+import { spell } from '../../lib/plugin/result/phrase.ts'
+import { readCall } from '../../lib/plugin/run/call.ts'
+import { examine } from '../../lib/plugin/run/run.ts'
+import { sourcesOf } from '../support/config-sources.ts'
+import { modelOf } from './description/support.ts'
+import { explainAll } from './diagnose.ts'
+import { failures, ping } from './generated/network.ts'
 import {
   type Director,
   instance,
@@ -20,11 +26,7 @@ import {
   stopped,
   tracking,
   vip,
-} from '../checks/lvs-failover/cluster.ts'
-import { sourcesOf } from '../support/config-sources.ts'
-import { modelOf } from './description/support.ts'
-import { explainAll } from './diagnose.ts'
-import { failures, ping } from './generated/network.ts'
+} from './lvs-failover/cluster.ts'
 import { reportOf } from './support.ts'
 
 const tracker = { kind: 'script', name: 'chk_haproxy' } as const
@@ -43,7 +45,7 @@ async function run(directors: readonly Director[]) {
   const tcp: typeof probes.tcp = async (...given) =>
     isUp(given[0].target.host) ? probes.tcp(...given) : failures.unreachable
   return examine(call, new AbortController().signal, {
-    probes: { ...probes, command, tcp, ping: async ({ target }) => ping(target, isUp(target)) },
+    probes: { ...probes, command, tcp, ping: async ({ target }: PingRequest) => ping(target, isUp(target)) },
     colour: false,
   })
 }

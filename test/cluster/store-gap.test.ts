@@ -3,9 +3,9 @@ import { expect, test } from 'vitest'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { judgeFailover } from '../../lib/cluster/tell/failover-check.ts'
 import { describeUnchecked } from '../../lib/cluster/tell/words/gaps.ts'
-import { state } from '../../lib/core/finding.ts'
-import { type Gap, storeGap } from '../../lib/core/gap.ts'
-import { renderText } from '../../lib/core/render.ts'
+import { renderText } from '../../lib/plugin/output/render.ts'
+import { state } from '../../lib/plugin/result/finding.ts'
+import { type Gap, storeGap } from '../../lib/plugin/result/gap.ts'
 import { healthy } from './support.ts'
 
 const gap: Gap = { subject: storeGap, reason: 'the file system is read-only', actions: [] }

@@ -1,11 +1,11 @@
 import { summarize } from '../../lib/cluster/agent/summarize.ts'
+import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
+import { renderStatus } from '../../lib/cluster/commands/status/output/text.ts'
 import { report } from '../../lib/cluster/rules/cluster.ts'
+import type { RuleId } from '../../lib/cluster/rules/findings.ts'
 import { findRule } from '../../lib/cluster/rules/rule-index.ts'
 import type { Report, SentProblem } from '../../lib/cluster/wire/answer.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
-import { makeStatus } from '../../lib/commands/status/output/status.ts'
-import { renderStatus } from '../../lib/commands/status/output/text.ts'
-import type { RuleId } from '../../lib/core/rule.ts'
 import { recorded } from '../lab/runner/recorded.ts'
 
 export { recorded }

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { fix } from '../../lib/core/action.ts'
-import { type Failure, failure, success } from '../../lib/probe/outcome.ts'
-import type { Probes } from '../../lib/probe/probes.ts'
-import { runCheck } from '../../plugins/index.ts'
-import { balancing, pair, probesOf, siteFile, tracking } from '../checks/lvs-failover/cluster.ts'
+import { fix } from '../../lib/checks/core/action.ts'
+import { type Failure, failure, success } from '../../lib/checks/probe/outcome.ts'
+import type { Probes } from '../../lib/checks/probe/probes.ts'
+import { runCheck } from '../../lib/cluster/registry.ts'
+import { balancing, pair, probesOf, siteFile, tracking } from './lvs-failover/cluster.ts'
 
 const refused = failure('denied', 'cannot write to /store: permission denied', [
   fix('Run as root', 'install -d /store'),

@@ -1,10 +1,10 @@
 /** Looks at a recorded pair, with other sources and other traffic. */
 import { readFileSync } from 'node:fs'
-import { publishPool } from '../../lib/balancers/program.ts'
-import type { SourceReport } from '../../lib/balancers/source.ts'
+import { publishPool } from '../../lib/checks/balancers/program.ts'
+import type { SourceReport } from '../../lib/checks/balancers/source.ts'
+import { fix } from '../../lib/checks/core/action.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
-import { fix } from '../../lib/core/action.ts'
-import { makePool } from '../balancers/trees.ts'
+import { makePool } from '../checks/balancers/trees.ts'
 import { openLook } from '../lab/runner/look-files.ts'
 
 export const pair: Snapshot = openLook(

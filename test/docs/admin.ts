@@ -1,7 +1,7 @@
 /** An administrator with sudo and a password, on hosts without a login for root. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { quoteWord } from '../../lib/core/shell-word.ts'
+import { quoteWord } from '../../lib/plugin/text/shell-word.ts'
 import { usualPath } from '../support/binary.ts'
 import type { Host } from '../support/hosts/host.ts'
 import type { BootedHost } from '../support/hosts/systemd.ts'

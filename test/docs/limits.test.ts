@@ -2,15 +2,16 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { runInNewContext } from 'node:vm'
 import { expect, test } from 'vitest'
+import { limits, outputLimits } from '../../lib/checks/core/limits.ts'
+import { storedFiles } from '../../lib/checks/probe/files/stored-files.ts'
 import { httpOptions } from '../../lib/checks/vip-service/http/options.ts'
 import { tcpOptions } from '../../lib/checks/vip-service/tcp/options.ts'
-import { formatCount, formatSize, limits, outputLimits } from '../../lib/core/limits.ts'
-import { storedFiles } from '../../lib/probe/files/stored-files.ts'
+import { formatCount, formatSize } from '../../lib/plugin/text/numbers.ts'
 
 const read = (path: string) => readFileSync(join(import.meta.dirname, '../..', path), 'utf8')
 const rows = read('docs/reference/limits.md').split('\n')
 
-/** The numbers of a constant in lib/, which need not be exported: `probe/host/ipvs tableLimit`. */
+/** The numbers of a constant in lib/, which need not be exported: `checks/probe/host/ipvs tableLimit`. */
 function findNumbers(place: string): number[] {
   const [file, name] = place.split(' ')
   const [, code] =
@@ -23,13 +24,17 @@ function findNumbers(place: string): number[] {
 const pick = (place: string, ...at: number[]) => findNumbers(place).filter((_, each) => at.includes(each))
 
 test.each<[row: string, ...values: (string | number)[]]>([
-  ['keepalived.conf', 'probe/files/config-files fileLimit', 'parsers/keepalived/syntax/budget configLimits'],
+  [
+    'keepalived.conf',
+    'checks/probe/files/config-files fileLimit',
+    'checks/parsers/keepalived/syntax/budget configLimits',
+  ],
   [
     'includes',
-    'probe/files/config-files includedFilesLimit',
-    'probe/files/config-files namesLimit',
-    'parsers/keepalived/syntax/frames depthLimit',
-    'core/brace-list alternativeLimit',
+    'checks/probe/files/config-files includedFilesLimit',
+    'checks/probe/files/config-files namesLimit',
+    'checks/parsers/keepalived/syntax/frames depthLimit',
+    'checks/core/brace-list alternativeLimit',
   ],
   [
     'services in keepalived.conf',
@@ -40,13 +45,13 @@ test.each<[row: string, ...values: (string | number)[]]>([
   ],
   ['files of a proxy', limits.proxyConfig, limits.proxyFiles],
   ['back ends', limits.backEnds, limits.askedBackEnds, limits.statistics],
-  ['the log of HAProxy', limits.requestLog, limits.proxyLog, 'balancers/haproxy/log bytesOfEntry'],
+  ['the log of HAProxy', limits.requestLog, limits.proxyLog, 'checks/balancers/haproxy/log bytesOfEntry'],
   ['websites', limits.websites, limits.choices],
   ['trackers', 'checks/keepalived-config/pair/gather/trials mostWork'],
   ['output of nft', outputLimits.nft],
   ['output of iptables-save', outputLimits.iptables],
   ['the way of one packet', limits.metRules],
-  ['filters of tc', 'probe/host/traffic-control limit'],
+  ['filters of tc', 'checks/probe/host/traffic-control limit'],
   ['output of `ip -j` and tc', outputLimits.network],
   ['output of other programs', outputLimits.other],
   [
@@ -61,18 +66,18 @@ test.each<[row: string, ...values: (string | number)[]]>([
   ['routes', limits.routes],
   [
     'other lists of the kernel',
-    'probe/host/ipvs tableLimit',
-    'probe/host/sockets procLimit',
-    'probe/host/devices limit',
-    'probe/host/local-addresses limit',
-    'probe/host/processes processLimit',
+    'checks/probe/host/ipvs tableLimit',
+    'checks/probe/host/sockets procLimit',
+    'checks/probe/host/devices limit',
+    'checks/probe/host/local-addresses limit',
+    'checks/probe/host/processes processLimit',
   ],
   [
     'the boot',
-    ...pick('probe/host/boot/files most', 0, 1),
-    'probe/host/boot/units mostUnits',
-    'probe/host/boot/programs mostSteps',
-    'probe/host/boot/network mostProfiles',
+    ...pick('cluster/probe/boot/files most', 0, 1),
+    'cluster/probe/boot/units mostUnits',
+    'cluster/probe/boot/programs mostSteps',
+    'cluster/probe/boot/network mostProfiles',
     'cluster/agent/boot/find/services mostPorts',
   ],
   [
@@ -84,7 +89,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
   [
     'descriptions of directors',
     'cluster/wire/description/pack limits',
-    'parsers/keepalived/configuration most',
+    'checks/parsers/keepalived/configuration most',
   ],
   [
     'saved looks',
@@ -92,13 +97,13 @@ test.each<[row: string, ...values: (string | number)[]]>([
     'cluster/wire/saved-look most',
     'cluster/wire/saved-look mostPairs',
   ],
-  ['the history', 'cluster/wire/history historyLimits', 'commands/status/history/find mostHistories'],
+  ['the history', 'cluster/wire/history historyLimits', 'cluster/commands/status/history/find mostHistories'],
   ['the site file', 'cluster/site/file/read-cluster siteLimit', 'cluster/site/file/read-site limits'],
   [
     'the file of `--extra-opts`',
-    'runtime/extra-opts/section sizeLimit',
-    'runtime/extra-opts/expand mostSections',
-    'runtime/extra-opts/expand mostEntries',
+    'plugin/options/extra-opts/section sizeLimit',
+    'plugin/options/extra-opts/expand mostSections',
+    'plugin/options/extra-opts/expand mostEntries',
   ],
   [
     'other files',
@@ -109,26 +114,30 @@ test.each<[row: string, ...values: (string | number)[]]>([
   ],
   [
     'headers of web pages',
-    'probe/http/answer usualLimits',
-    'probe/http/http2 maxHttp2Headers',
+    'checks/probe/http/answer usualLimits',
+    'checks/probe/http/http2 maxHttp2Headers',
     'checks/vip-service/http/gather/gather maxUrl',
   ],
   ['web pages', httpOptions['max-body'].fallback],
   ['answers with `--tcp`', tcpOptions.maxbytes.fallback],
-  ['pages of health checks', 'probe/host/health/http maxAnswer'],
-  ['first exchanges', 'probe/net/exchange/line mostBytes', 'probe/net/exchange/line mostConditionBytes'],
+  ['pages of health checks', 'checks/probe/host/health/http maxAnswer'],
+  [
+    'first exchanges',
+    'checks/probe/net/exchange/line mostBytes',
+    'checks/probe/net/exchange/line mostConditionBytes',
+  ],
   ['the journal', limits.journalLines, limits.journalLines * limits.journalCalls],
   ['log files', limits.logFiles],
   [
     'access logs of nginx',
     limits.proxyLog,
     limits.requestLog,
-    'balancers/nginx/logs/ends mostLogs',
-    'balancers/nginx/logs/ends fewestBytes',
+    'checks/balancers/nginx/logs/ends mostLogs',
+    'checks/balancers/nginx/logs/ends fewestBytes',
   ],
-  ['DNS answers', 'parsers/dns/message mostRecords', 'parsers/dns/message mostBytes'],
-  ['UDP datagrams', 'probe/net/udp-exchange mostIgnored'],
-  ['connections of IPVS', 'probe/host/ipvs sampleSize'],
+  ['DNS answers', 'checks/parsers/dns/message mostRecords', 'checks/parsers/dns/message mostBytes'],
+  ['UDP datagrams', 'checks/probe/net/udp-exchange mostIgnored'],
+  ['connections of IPVS', 'checks/probe/host/ipvs sampleSize'],
   ['lists in a description', ...pick('cluster/wire/description/most-listed mostListed', 0, 1, 2)],
   ['the line for the next node', limits.handover],
   ['peers in keepalived.conf', 'cluster/look/survey mostDirectors'],

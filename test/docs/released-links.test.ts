@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { showDocs } from '../../lib/commands/docs/docs.ts'
+import { showDocs } from '../../lib/cluster/commands/docs/docs.ts'
 import { listPages } from '../../scripts/package/content.ts'
 import { anchorsOf } from '../support/markdown.ts'
 import { makeFolder } from '../support/temporary.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { quoteWord } from '../../lib/core/shell-word.ts'
+import { quoteWord } from '../../lib/plugin/text/shell-word.ts'
 import { bootNeeds } from '../support/hosts/systemd.ts'
 import { need } from '../support/need.ts'
 import { type Answers, password, typeAsAdmin } from './admin.ts'

@@ -1,9 +1,9 @@
 import { join } from 'node:path'
+import type { Rules } from '../../lib/checks/core/rule.ts'
 import { rules } from '../../lib/checks/keepalived-config/rules.ts'
-import type { Rules } from '../../lib/core/rule.ts'
-import { lintFiles } from '../../lib/parsers/keepalived/file/lint.ts'
-import { type ReadConfig, readConfig } from '../../lib/parsers/keepalived/read.ts'
-import { readConfigFiles } from '../../lib/probe/files/config-files.ts'
+import { lintFiles } from '../../lib/checks/parsers/keepalived/file/lint.ts'
+import { type ReadConfig, readConfig } from '../../lib/checks/parsers/keepalived/read.ts'
+import { readConfigFiles } from '../../lib/checks/probe/files/config-files.ts'
 import type { Ours } from './compare.ts'
 import { configId } from './keepalived.ts'
 

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { isNewer } from '../../lib/parsers/keepalived/version.ts'
+import { isNewer } from '../../lib/checks/parsers/keepalived/version.ts'
 import { makeFolder } from '../support/temporary.ts'
 import { probeCases, validCases } from './configurations.ts'
 import {

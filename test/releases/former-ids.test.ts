@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { explain } from '../../lib/commands/explain/explain.ts'
-import { state } from '../../lib/core/finding.ts'
-import { run } from '../../lib/runtime/run.ts'
+import { explain } from '../../lib/cluster/commands/explain/explain.ts'
+import { state } from '../../lib/plugin/result/finding.ts'
+import { run } from '../../lib/plugin/run/run.ts'
 import { checks } from '../support/contract.ts'
 import { deafProbes } from '../support/probes.ts'
 

@@ -1,4 +1,4 @@
-import type { Metric } from '../../lib/core/metric.ts'
+import type { Metric } from '../../lib/plugin/result/metric.ts'
 
 /** The lines of the public surface for these metrics. Capitals replace the parts of a label that depend on the cluster. */
 export function describeLabels(program: string, metrics: readonly Pick<Metric, 'label' | 'unit'>[]): string {

@@ -1,4 +1,4 @@
-import type { Format, GeneratedFile } from '../../lib/commands/objects/files.ts'
+import type { Format, GeneratedFile } from '../../lib/cluster/commands/objects/files.ts'
 
 const readers: Readonly<Record<Format, (text: string) => string[]>> = {
   nagios: text =>

@@ -1,4 +1,4 @@
-import type { Table } from '../../lib/runtime/cli/option.ts'
+import type { Table } from '../../lib/plugin/options/option.ts'
 
 /**
  * The lines of the public surface for a table of options.

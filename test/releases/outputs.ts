@@ -1,19 +1,22 @@
+import type { Action } from '../../lib/checks/core/action.ts'
+import type { About } from '../../lib/checks/core/finding.ts'
+import { world } from '../../lib/checks/runtime/real-probes.ts'
+import { defineCheck } from '../../lib/checks/runtime/suite.ts'
+import type { Runner } from '../../lib/cluster/commands/serve/runner/runner.ts'
+import { describeWork } from '../../lib/cluster/commands/serve/status.ts'
+import { renderStatusJson, renderStatusMetrics } from '../../lib/cluster/commands/status/output/data.ts'
+import { makeStatus, type Status } from '../../lib/cluster/commands/status/output/status.ts'
+import type { Finding } from '../../lib/cluster/rules/findings.ts'
 import { clusterOptions } from '../../lib/cluster/site/options/options.ts'
 import { judgeCluster } from '../../lib/cluster/tell/cluster-check.ts'
 import type { History } from '../../lib/cluster/wire/answer.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
-import type { Runner } from '../../lib/commands/serve/runner/runner.ts'
-import { describeWork } from '../../lib/commands/serve/status.ts'
-import { renderStatusJson, renderStatusMetrics } from '../../lib/commands/status/output/data.ts'
-import { makeStatus, type Status } from '../../lib/commands/status/output/status.ts'
-import type { Action } from '../../lib/core/action.ts'
-import { type About, type Finding, metricsOf } from '../../lib/core/finding.ts'
-import type { Metric, Unit } from '../../lib/core/metric.ts'
-import type { Range } from '../../lib/core/range.ts'
-import { commonOptions } from '../../lib/runtime/cli/common.ts'
-import { defaultsOf } from '../../lib/runtime/cli/parse.ts'
-import { world } from '../../lib/runtime/real-probes.ts'
-import { run } from '../../lib/runtime/run.ts'
+import { commonOptions } from '../../lib/plugin/options/common.ts'
+import { defaultsOf } from '../../lib/plugin/options/parse.ts'
+import { metricsOf } from '../../lib/plugin/result/finding.ts'
+import type { Metric, Unit } from '../../lib/plugin/result/metric.ts'
+import type { Range } from '../../lib/plugin/result/range.ts'
+import { run } from '../../lib/plugin/run/run.ts'
 import { measured, withRareSeries } from '../cluster/metrics/scenes.ts'
 import { openLook } from '../lab/runner/look-files.ts'
 import { listRecorded, readLook, recorded } from '../lab/runner/recorded.ts'
@@ -90,13 +93,13 @@ const sample: Required<Omit<Finding, 'observed'>> = {
 export async function describeCheckOutput(): Promise<string[]> {
   const render = async (finding: Finding, ...words: string[]): Promise<string> => {
     const mode = { options: {}, examples: [], gather: async () => ({}), judge: () => finding }
-    const check = {
+    const check = defineCheck({
       name: 'x',
       service: 'X',
       summary: '',
       rules: {},
       modes: [mode],
-    } as const
+    })
     return (await run(check, words, new AbortController().signal, { probes: world, colour: false })).stdout
   }
   const tooLong = { ...sample, details: ['x'.repeat(70_000)] }

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { setSysctls } from '../../lib/checks/lasting.ts'
+import { addLastingSteps, type Hint } from '../../lib/checks/core/action.ts'
+import { setSysctls } from '../../lib/checks/shared/lasting.ts'
 import { toOwnReport } from '../../lib/cluster/agent/summarize.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import { writeAnswer } from '../../lib/cluster/wire/write-answer.ts'
-import { addLastingSteps, type Hint } from '../../lib/core/action.ts'
-import { state } from '../../lib/core/finding.ts'
+import { state } from '../../lib/plugin/result/finding.ts'
 import { recorded } from '../lab/runner/recorded.ts'
 
 const actions: Hint = addLastingSteps([setSysctls([['net.ipv4.ip_forward', 1]])])

@@ -1,8 +1,8 @@
 /** Booted hosts that `lvs-checks setup` of a release has set up get today's package. Then today's program undoes that setup. */
 import { expect, test } from 'vitest'
+import { version } from '../../lib/checks/version.ts'
+import { renderUnit, unitFile } from '../../lib/cluster/commands/door/unit.ts'
 import { setupKey } from '../../lib/cluster/site/file/ssh-login.ts'
-import { renderUnit, unitFile } from '../../lib/commands/door/unit.ts'
-import { version } from '../../lib/runtime/version.ts'
 import { type BootedHost, bootNeeds } from '../support/hosts/systemd.ts'
 import { need } from '../support/need.ts'
 import { until } from '../support/until.ts'

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { makeStatus } from '../../lib/commands/status/output/status.ts'
+import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
 import { openLook } from '../lab/runner/look-files.ts'
 import { findRecordings, readLook } from '../lab/runner/recorded.ts'
 import { linesOf } from './fixtures.ts'

@@ -1,9 +1,9 @@
 /** The keys of `facts` that only appear in some states. A key that stays in the schema to read old files does not count. */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { renderStatusJson } from '../../lib/cluster/commands/status/output/data.ts'
+import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
-import { renderStatusJson } from '../../lib/commands/status/output/data.ts'
-import { makeStatus } from '../../lib/commands/status/output/status.ts'
 import { playRun } from '../cluster/next-run.ts'
 import { openLook } from '../lab/runner/look-files.ts'
 import { deafProbes, makeStore } from '../support/probes.ts'

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { textsOf } from '../../lib/runtime/cli/parse.ts'
-import { version } from '../../lib/runtime/version.ts'
+import { version } from '../../lib/checks/version.ts'
+import { textsOf } from '../../lib/plugin/options/parse.ts'
 import { compareVersions, linesOf, readSurface, releases } from './fixtures.ts'
 import { renderSurface, tables } from './surface.ts'
 

@@ -1,27 +1,27 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as z from 'zod'
+import { diffOptions } from '../../lib/cluster/commands/diff/options.ts'
+import { doorOptions } from '../../lib/cluster/commands/door/options.ts'
+import { describeProgram } from '../../lib/cluster/commands/help/program.ts'
+import { initOptions } from '../../lib/cluster/commands/init/options.ts'
+import { type Format, formats } from '../../lib/cluster/commands/objects/files.ts'
+import { objectsOptions } from '../../lib/cluster/commands/objects/options.ts'
+import { renderIcingaCommands } from '../../lib/cluster/commands/objects/write/icinga2-commands.ts'
+import { renderNagiosCommands } from '../../lib/cluster/commands/objects/write/nagios-commands.ts'
+import { renderNrpeCommands } from '../../lib/cluster/commands/objects/write/nrpe-commands.ts'
+import { permissionsOptions } from '../../lib/cluster/commands/permissions/options.ts'
+import { serveOptions } from '../../lib/cluster/commands/serve/options.ts'
+import { setupOptions } from '../../lib/cluster/commands/setup/options.ts'
+import { sshCommandOptions, sshSetupOptions } from '../../lib/cluster/commands/ssh/options.ts'
+import { tryScriptOptions } from '../../lib/cluster/commands/try-script/options.ts'
+import { whatIfOptions } from '../../lib/cluster/commands/what-if/options.ts'
 import { siteSchema } from '../../lib/cluster/site/file/site.ts'
 import { statusOptions } from '../../lib/cluster/site/options/options.ts'
 import { lookSchema } from '../../lib/cluster/wire/look.ts'
 import { answerSchema } from '../../lib/cluster/wire/read-answer.ts'
-import { diffOptions } from '../../lib/commands/diff/options.ts'
-import { doorOptions } from '../../lib/commands/door/options.ts'
-import { describeProgram } from '../../lib/commands/help/program.ts'
-import { initOptions } from '../../lib/commands/init/options.ts'
-import { type Format, formats } from '../../lib/commands/objects/files.ts'
-import { objectsOptions } from '../../lib/commands/objects/options.ts'
-import { renderIcingaCommands } from '../../lib/commands/objects/write/icinga2-commands.ts'
-import { renderNagiosCommands } from '../../lib/commands/objects/write/nagios-commands.ts'
-import { renderNrpeCommands } from '../../lib/commands/objects/write/nrpe-commands.ts'
-import { permissionsOptions } from '../../lib/commands/permissions/options.ts'
-import { serveOptions } from '../../lib/commands/serve/options.ts'
-import { setupOptions } from '../../lib/commands/setup/options.ts'
-import { sshCommandOptions, sshSetupOptions } from '../../lib/commands/ssh/options.ts'
-import { tryScriptOptions } from '../../lib/commands/try-script/options.ts'
-import { whatIfOptions } from '../../lib/commands/what-if/options.ts'
-import { exitCodes } from '../../lib/core/state.ts'
-import type { Table } from '../../lib/runtime/cli/option.ts'
+import type { Table } from '../../lib/plugin/options/option.ts'
+import { exitCodes } from '../../lib/plugin/result/state.ts'
 import { renderClassicCluster } from '../../scripts/generate/example-cluster.ts'
 import { renderRemoteCommands } from '../../scripts/generate/remote-commands.ts'
 import { checks, variants } from '../support/contract.ts'
@@ -73,7 +73,7 @@ export async function renderSurface(): Promise<string> {
       ),
     ),
     // The scenarios of the checks write these files.
-    ...globSync(join(import.meta.dirname, '../checks/*/perfdata.txt')).flatMap(path =>
+    ...globSync(join(import.meta.dirname, '../{checks/*,cluster/lvs-failover}/perfdata.txt')).flatMap(path =>
       readFileSync(path, 'utf8').split('\n'),
     ),
     ...(await describeCheckOutput()),

@@ -1,4 +1,4 @@
-import { fromFiles, instance, pair, script, virtualServer } from '../commands/what-if/support.ts'
+import { fromFiles, instance, pair, script, virtualServer } from '../cluster/commands/what-if/support.ts'
 import { listKeys } from './keys.ts'
 
 const files = pair(

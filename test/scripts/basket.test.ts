@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { renderIcingaCommands } from '../../lib/commands/objects/write/icinga2-commands.ts'
-import { registry } from '../../plugins/index.ts'
+import { renderIcingaCommands } from '../../lib/cluster/commands/objects/write/icinga2-commands.ts'
+import { registry } from '../../lib/cluster/registry.ts'
 import { addUuids, type IcingaObject, makeBasket } from '../../scripts/generate/icinga-director/basket.ts'
 import { listServices } from '../../scripts/generate/icinga-director/services.ts'
 

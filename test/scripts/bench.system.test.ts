@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { registry } from '../../plugins/index.ts'
+import { registry } from '../../lib/cluster/registry.ts'
 import { commandsOf, planBench } from '../../scripts/bench/commands.ts'
 import type { Command } from '../../scripts/bench/launch.ts'
 import { need } from '../support/need.ts'

@@ -5,7 +5,7 @@ import { hashSources } from '../../scripts/build/sources.ts'
 import { makeFolder } from '../support/temporary.ts'
 
 test.each([
-  ['lib/core/deep/new.ts', true],
+  ['lib/checks/core/deep/new.ts', true],
   ['plugins/check_new.ts', true],
   ['scripts/build/warm-ip_vs', true],
   ['scripts/build.ts', true],

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { describe, expect, test } from 'vitest'
-import { quoteWord } from '../../lib/core/shell-word.ts'
+import { quoteWord } from '../../lib/plugin/text/shell-word.ts'
 import { renderManPages } from '../../scripts/generate/man-page.ts'
 import { checks } from '../support/contract.ts'
 import { need } from '../support/need.ts'

@@ -71,7 +71,7 @@ need('netns', 'reachable')('a test that is started on a host with a network', ()
   }, 150_000)
 
   test('runs without a namespace only if it belongs to npm test', async () => {
-    const run = await start(noNamespace, ...vitest, ofSystemTier, 'test/core/state.test.ts')
+    const run = await start(noNamespace, ...vitest, ofSystemTier, 'test/plugin/result/state.test.ts')
     expect(run.stderr).toMatch(/FAIL .*offline\.system\.test\.ts.*\n.*must run without a network/)
     expect(run.stdout).toMatch(/^[1-9]\d* passed, 1 failed/m)
   }, 150_000)

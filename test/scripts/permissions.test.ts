@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { type Source, sources } from '../../lib/core/permissions.ts'
+import { type Source, sources } from '../../lib/checks/core/permissions.ts'
 import { readRecordings } from '../checks/readers/recording.ts'
 import { checks } from '../support/contract.ts'
 

@@ -1,9 +1,9 @@
-import type { AnyMode, Check } from '../../lib/runtime/check.ts'
-import type { Given } from '../../lib/runtime/cli/common.ts'
-import type { Option, Table } from '../../lib/runtime/cli/option.ts'
-import { parseOptions } from '../../lib/runtime/cli/parse.ts'
-import { tableOf } from '../../lib/runtime/run.ts'
-import { registry } from '../../plugins/index.ts'
+import type { AnyMode, Check } from '../../lib/checks/runtime/check.ts'
+import { registry } from '../../lib/cluster/registry.ts'
+import type { Given } from '../../lib/plugin/options/common.ts'
+import type { Option, Table } from '../../lib/plugin/options/option.ts'
+import { parseOptions } from '../../lib/plugin/options/parse.ts'
+import { tableOf } from '../../lib/plugin/run/call.ts'
 
 /** All checks. */
 export const checks: readonly Check[] = await Promise.all(Object.values(registry).map(load => load()))

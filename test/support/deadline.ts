@@ -1,5 +1,5 @@
-import type { Deadline } from '../../lib/probe/deadline.ts'
-import { startDeadline } from '../../lib/runtime/clock.ts'
+import { startDeadline } from '../../lib/plugin/run/clock.ts'
+import type { Deadline } from '../../lib/plugin/run/deadline.ts'
 
 /** Runs a probe with a new deadline, and stops the deadline afterwards. */
 export async function within<T>(seconds: number, probe: (deadline: Deadline) => Promise<T>): Promise<T> {

@@ -1,5 +1,6 @@
-import { type Hint, spellHint } from '../../lib/core/action.ts'
-import { cleanCommand } from '../../lib/core/show-command.ts'
+import type { Hint } from '../../lib/checks/core/action.ts'
+import { cleanCommand } from '../../lib/plugin/output/show-command.ts'
+import { spellHint } from '../../lib/plugin/result/action.ts'
 
 /** Matches actions whose words and commands contain this. */
 export function hintWith(expected: string | RegExp): unknown {

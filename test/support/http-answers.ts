@@ -1,4 +1,4 @@
-import type { Flaw } from '../../lib/parsers/http/flaws.ts'
+import type { Flaw } from '../../lib/checks/parsers/http/flaws.ts'
 
 const status = 'HTTP/1.1 200 OK\r\n'
 const rest = 'Content-Length: 2\r\n\r\nok'

@@ -1,13 +1,17 @@
 import { type ConfigGiven, configOptions } from '../../lib/checks/keepalived-config/options.ts'
-import { readFiles } from '../../lib/parsers/keepalived/read-config.ts'
-import type { ConfigFiles, SourceFile, Sources } from '../../lib/parsers/keepalived/sources.ts'
-import { includeKey } from '../../lib/parsers/keepalived/sources.ts'
-import { newestVersion } from '../../lib/parsers/keepalived/version.ts'
-import type { FileFacts } from '../../lib/probe/files/file-facts.ts'
-import { type Failure, failure, type Outcome, success } from '../../lib/probe/outcome.ts'
-import type { Probes } from '../../lib/probe/probes.ts'
-import { commonOptions } from '../../lib/runtime/cli/common.ts'
-import { parseOptions } from '../../lib/runtime/cli/parse.ts'
+import { readFiles } from '../../lib/checks/parsers/keepalived/read-config.ts'
+import {
+  type ConfigFiles,
+  includeKey,
+  type SourceFile,
+  type Sources,
+} from '../../lib/checks/parsers/keepalived/sources.ts'
+import { newestVersion } from '../../lib/checks/parsers/keepalived/version.ts'
+import type { FileFacts } from '../../lib/checks/probe/files/file-facts.ts'
+import { type Failure, failure, type Outcome, success } from '../../lib/checks/probe/outcome.ts'
+import type { Probes } from '../../lib/checks/probe/probes.ts'
+import { commonOptions } from '../../lib/plugin/options/common.ts'
+import { parseOptions } from '../../lib/plugin/options/parse.ts'
 import { sourceFile as fileOf } from './config-sources.ts'
 import { probesThatAnswer } from './probes.ts'
 

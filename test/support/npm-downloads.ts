@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { root } from '../../scripts/build/bundle.ts'
@@ -23,7 +23,8 @@ export async function downloadNpm(): Promise<void> {
   // With --prefer-offline, an old cache would hide new versions of packages.
   rmSync(npmFolder, { recursive: true, force: true })
   const project = join(npmFolder, 'project')
-  for (const file of ['package.json', 'package-lock.json', 'lib/package.json'])
+  const manifests = globSync('{lib,packaging}/*/package.json', { cwd: root })
+  for (const file of ['package.json', 'package-lock.json', ...manifests])
     cpSync(join(root, file), join(project, file))
   const options = ['--ignore-scripts', '--no-audit', '--no-fund']
   for (const version of npmVersions) {

@@ -1,4 +1,4 @@
-import type { State } from '../../lib/core/state.ts'
+import type { State } from '../../lib/plugin/result/state.ts'
 import { type Item, parsePerfdata } from './perfdata.ts'
 
 /** The parts of plugin output, as a monitoring daemon reads them. */

@@ -1,10 +1,10 @@
+import { readConfig } from '../../lib/checks/parsers/keepalived/read.ts'
+import { registry } from '../../lib/cluster/registry.ts'
 import type { DirectorSource } from '../../lib/cluster/site/file/directors.ts'
 import { readSite } from '../../lib/cluster/site/file/read-site.ts'
 import type { Site } from '../../lib/cluster/site/file/site.ts'
 import { makePlan } from '../../lib/cluster/site/plan/make-plan.ts'
 import type { Plan } from '../../lib/cluster/site/plan/plan.ts'
-import { readConfig } from '../../lib/parsers/keepalived/read.ts'
-import { registry } from '../../plugins/index.ts'
 import { directorConfig } from '../lab/topologies/lvs/config.ts'
 import { sourcesOf } from './config-sources.ts'
 

@@ -1,6 +1,6 @@
-import type { Store, StoredText } from '../../lib/probe/files/store.ts'
-import { type Outcome, success } from '../../lib/probe/outcome.ts'
-import type { Probes } from '../../lib/probe/probes.ts'
+import type { Store, StoredText } from '../../lib/checks/probe/files/store.ts'
+import { type Outcome, success } from '../../lib/checks/probe/outcome.ts'
+import type { Probes } from '../../lib/checks/probe/probes.ts'
 
 /** A Debian host, whatever system runs the tests. */
 export const onDebian: Probes['thisHost'] = async () => ({ family: 'debian', user: 'nagios' })

@@ -1,7 +1,7 @@
-import { type AgentCall, admitCall } from '../../lib/commands/ssh/allowed.ts'
-import { splitCommand } from '../../lib/commands/ssh/forward.ts'
-import { failure } from '../../lib/probe/outcome.ts'
-import { registry } from '../../plugins/index.ts'
+import { failure } from '../../lib/checks/probe/outcome.ts'
+import { type AgentCall, admitCall } from '../../lib/cluster/commands/ssh/allowed.ts'
+import { splitCommand } from '../../lib/cluster/commands/ssh/forward.ts'
+import { registry } from '../../lib/cluster/registry.ts'
 import { probesThatAnswer } from './probes.ts'
 
 /** What the restricted key makes of a command, on a host without keepalived. */

@@ -2,19 +2,23 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { hostname } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
-import { spellAction } from '../../lib/core/action.ts'
-import { levelOf, metricsOf, statementsOf, withoutMetrics, worstFirst } from '../../lib/core/finding.ts'
-import { type PublishedFinding, renderText } from '../../lib/core/render.ts'
-import type { State } from '../../lib/core/state.ts'
-import type { Probes } from '../../lib/probe/probes.ts'
-import type { AnyMode, Check } from '../../lib/runtime/check.ts'
-import { readCall, run } from '../../lib/runtime/run.ts'
+import { withoutMetrics } from '../../lib/checks/core/finding.ts'
+import { explainCommand } from '../../lib/checks/core/program.ts'
+import type { Probes } from '../../lib/checks/probe/probes.ts'
+import type { AnyMode, Check } from '../../lib/checks/runtime/check.ts'
+import { renderText } from '../../lib/plugin/output/render.ts'
+import { spellAction } from '../../lib/plugin/result/action.ts'
+import { levelOf, metricsOf, statementsOf, worstFirst } from '../../lib/plugin/result/finding.ts'
+import type { State } from '../../lib/plugin/result/state.ts'
+import { readCall } from '../../lib/plugin/run/call.ts'
+import { run } from '../../lib/plugin/run/run.ts'
 import { completeCall, expectStableLabels } from '../checks/contract/stable-labels.ts'
 import { describeKinds } from '../lab/fixes/kinds.ts'
 import { describeLabels } from '../releases/labels.ts'
 import { listFlaws } from './hint.ts'
 import { isHardToRead } from './lines.ts'
 import { deafProbes } from './probes.ts'
+import type { PublishedFinding } from './published.ts'
 
 /** A situation, and what a check must report. The sentences themselves are reviewed in wording.txt. */
 export interface Scenario {
@@ -65,6 +69,7 @@ export function testScenarios(check: Check, folder: string, scenarios: Scenarios
         service: check.service,
         verbosity: 0,
         colour: false,
+        explainCommand,
       }).split('\n')
       expect(lines.filter(isHardToRead)).toEqual([])
       if (finding.state !== 'OK') expect(lines[0]?.length).toBeLessThanOrEqual(160)
@@ -128,7 +133,7 @@ export function testScenarios(check: Check, folder: string, scenarios: Scenarios
       const entries: string[] = []
       const findings: PublishedFinding[] = []
       const silent = new Set(Object.keys(check.rules))
-      // The runtime reports this rule: test/runtime/door.test.ts has its scenarios.
+      // The runtime reports this rule: test/checks/runtime/door.test.ts has its scenarios.
       silent.delete('door-failed')
       for (const [title, scenario] of Object.entries(scenarios)) {
         const finding = await judgeOnce(scenario)

@@ -9,7 +9,7 @@ const longest: readonly string[] = [
     // The setup keeps the processors busy, so the files beside it mostly wait.
     'integration/monitoring-systems/pager',
     'integration/binary/build',
-    'probe/host/arp',
+    'checks/probe/host/arp',
     'integration/binary/vip-ping',
     'oracle/predictions/predictions',
     'oracle/predictions/clients/verdicts',
@@ -19,11 +19,11 @@ const longest: readonly string[] = [
     'integration/keepalived/failed-script',
     'security/hostile/sudo',
     // These compute more.
-    'commands/door/door',
+    'cluster/commands/door/door',
     'integration/keepalived/harmless',
     'integration/packages/deb',
     'scenarios/pairs/live',
-    'commands/serve/nagios',
+    'cluster/commands/serve/nagios',
     'security/hostile/limits',
     // Otherwise these files would come last, and the processors would be idle at the end.
     'cluster/settings/pair',
@@ -39,7 +39,7 @@ const longest: readonly string[] = [
     'oracle/rulesets/rulesets',
   ].map(name => `/test/${name}.system.test.ts`),
   // These files of `npm test` are small, so Vitest would start them last.
-  ...['cluster/laws/laws', 'releases/surface', 'balancers/traffic/judge', 'cluster/one-model'].map(
+  ...['cluster/laws/laws', 'releases/surface', 'cluster/balancers/traffic/judge', 'cluster/one-model'].map(
     name => `/test/${name}.test.ts`,
   ),
 ]

@@ -1,10 +1,10 @@
-import { statementsOf, worstFirst } from '../../lib/core/finding.ts'
-import type { PublishedFinding } from '../../lib/core/render.ts'
-import type { State } from '../../lib/core/state.ts'
-import { overload } from '../../lib/probe/overload.ts'
+import { statementsOf, worstFirst } from '../../lib/plugin/result/finding.ts'
+import type { State } from '../../lib/plugin/result/state.ts'
+import { overload } from '../../lib/plugin/run/overload.ts'
 import { noteStall } from '../../scripts/gate/stalls.ts'
 import type { Run, RunOptions } from './binary.ts'
 import type { Host } from './hosts/host.ts'
+import type { PublishedFinding } from './published.ts'
 
 /** The result of a check on a host of a test. */
 export interface Verdict {

@@ -1,11 +1,12 @@
+import { success } from '../../lib/checks/probe/outcome.ts'
+import { world } from '../../lib/checks/runtime/real-probes.ts'
+import { check } from '../../lib/checks/vip-service/check.ts'
 import { type HttpGiven, httpOptions } from '../../lib/checks/vip-service/http/options.ts'
 import { type TcpGiven, tcpOptions } from '../../lib/checks/vip-service/tcp/options.ts'
-import { success } from '../../lib/probe/outcome.ts'
-import { commonOptions } from '../../lib/runtime/cli/common.ts'
-import { parseOptions } from '../../lib/runtime/cli/parse.ts'
-import { world } from '../../lib/runtime/real-probes.ts'
-import { type Result, run } from '../../lib/runtime/run.ts'
-import { check } from '../../plugins/check_vip_service.ts'
+import { commonOptions } from '../../lib/plugin/options/common.ts'
+import { parseOptions } from '../../lib/plugin/options/parse.ts'
+import type { Result } from '../../lib/plugin/output/print.ts'
+import { run } from '../../lib/plugin/run/run.ts'
 import { type Output, parseOutput } from './output.ts'
 
 /** The options of check_vip_service from these words. */

@@ -1,9 +1,9 @@
-import type { Diagnostic } from '../../lib/parsers/keepalived/diagnostic.ts'
-import { parse } from '../../lib/parsers/keepalived/parse.ts'
+import type { Diagnostic } from '../../lib/checks/parsers/keepalived/diagnostic.ts'
+import { parse } from '../../lib/checks/parsers/keepalived/parse.ts'
 import {
   readVirtualServers,
   type VirtualServers,
-} from '../../lib/parsers/keepalived/virtual-server/virtual-servers.ts'
+} from '../../lib/checks/parsers/keepalived/virtual-server/virtual-servers.ts'
 import { sourcesOf } from './config-sources.ts'
 
 /** The virtual servers that keepalived's checker reads from a text. The diagnostics of the parser come first. */

@@ -1,25 +1,30 @@
-import { defaultConfigs } from '../../parsers/host/keepalived-process.ts'
-import { readFiles } from '../../parsers/keepalived/read-config.ts'
-import type { Deadline } from '../../probe/deadline.ts'
-import { readInterfaces } from '../../probe/host/iproute.ts'
-import { findOtherOwner, type OtherOwner } from '../../probe/host/ipvs-owners.ts'
-import { findRulesText, type RulesText, readRules } from '../../probe/host/ipvs-rules.ts'
+import type { Deadline } from '@lvs/plugin'
+import { defaultConfigs } from '#parsers/host/keepalived-process.ts'
+import { readFiles } from '#parsers/keepalived/read-config.ts'
+import { readInterfaces } from '#probe/host/iproute.ts'
+import { findOtherOwner, type OtherOwner } from '#probe/host/ipvs-owners.ts'
+import { findRulesText, type RulesText, readRules } from '#probe/host/ipvs-rules.ts'
 import {
   type ConfigLocation,
   findKeepalivedOf,
   findManager,
   locateConfig,
   readLocated,
-} from '../../probe/host/keepalived-config.ts'
-import { readLocalAddresses } from '../../probe/host/local-addresses.ts'
-import { readNetwork } from '../../probe/host/processes.ts'
-import { netFolder } from '../../probe/host/sources.ts'
-import { type Outcome, success, valueIfOk } from '../../probe/outcome.ts'
-import type { Probes } from '../../probe/probes.ts'
-import { readSettled } from '../../probe/second-look.ts'
-import { kernelTable, lacksKeepalived, leavesTableToOthers, noKeepalived } from '../other-servers/find.ts'
-import { findOtherKeepalived } from '../other-servers/other-keepalived.ts'
-import { findScript, findStandbyScript } from '../standby-script.ts'
+} from '#probe/host/keepalived-config.ts'
+import { readLocalAddresses } from '#probe/host/local-addresses.ts'
+import { readNetwork } from '#probe/host/processes.ts'
+import { netFolder } from '#probe/host/sources.ts'
+import { type Outcome, success, valueIfOk } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
+import { readSettled } from '#probe/second-look.ts'
+import {
+  kernelTable,
+  lacksKeepalived,
+  leavesTableToOthers,
+  noKeepalived,
+} from '#shared/other-servers/find.ts'
+import { findOtherKeepalived } from '#shared/other-servers/other-keepalived.ts'
+import { findScript, findStandbyScript } from '#shared/standby-script.ts'
 import { compare, isAsConfigured } from './compare/compare.ts'
 import type { DriftFacts, ExpectedFacts } from './facts.ts'
 import { repeatChecks } from './health/gather/repeat-checks.ts'

@@ -1,8 +1,9 @@
-import { type Finding, group } from '../../core/finding.ts'
-import type { Observed } from '../../core/observed.ts'
-import { formatService } from '../../core/service.ts'
-import { fitHints } from '../fit-hints.ts'
-import { reportLeftToScript } from '../standby-script.ts'
+import { group } from '@lvs/plugin'
+import type { Observed } from '#core/observed.ts'
+import { formatService } from '#core/service.ts'
+import type { Finding } from '#findings.ts'
+import { fitHints } from '#shared/fit-hints.ts'
+import { reportLeftToScript } from '#shared/standby-script.ts'
 import {
   compare,
   type Drift,

@@ -1,5 +1,5 @@
-import { sumOf } from '../../core/lists.ts'
-import { countMetric, type Metric } from '../../core/metric.ts'
+import { countMetric, type Metric } from '@lvs/plugin'
+import { sumOf } from '#core/lists.ts'
 import { countPairs, countUp, type Drift, isHealthy, type ServiceDrift } from './compare/compare.ts'
 import type { TableFacts } from './facts.ts'
 import { nameService } from './names.ts'

@@ -1,9 +1,10 @@
-import { formatEndpoint } from '../../core/endpoint.ts'
-import type { About } from '../../core/finding.ts'
-import type { Mark } from '../../core/mark.ts'
-import { hostAt, listPhrases, type Phrase, say } from '../../core/phrase.ts'
-import { formatService, type Service } from '../../core/service.ts'
-import { count, plural } from '../../core/text.ts'
+import { type Phrase, say } from '@lvs/plugin'
+import { count, plural } from '@lvs/plugin/text'
+import { formatEndpoint } from '#core/endpoint.ts'
+import type { About } from '#core/finding.ts'
+import type { Mark } from '#core/mark.ts'
+import { hostAt, listPhrases } from '#core/phrase.ts'
+import { formatService, type Service } from '#core/service.ts'
 import { countUp, type ServerInService, type ServerPair, type ServiceDrift } from './compare/compare.ts'
 
 /** `192.0.2.10:80 TCP`, `FWM 5`, `FWM 5 IPv6`. The address comes first, because readers search for it. */

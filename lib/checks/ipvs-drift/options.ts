@@ -1,12 +1,25 @@
-import { parseAddress, parseNetwork } from '../../core/address.ts'
-import { type Endpoint, parseEndpoint } from '../../core/endpoint.ts'
-import { alerts, parseDecimal, parseRange, type Range } from '../../core/range.ts'
-import type { Service } from '../../core/service.ts'
-import { isInSubnet } from '../../core/subnet.ts'
-import { familyIdle, type Given } from '../../runtime/cli/common.ts'
-import type { Idle } from '../../runtime/cli/idle.ts'
-import { flag, type Kind, many, single, withDefault } from '../../runtime/cli/option.ts'
-import { address, file, percentRange, range } from '../../runtime/cli/option-types.ts'
+import {
+  alerts,
+  familyIdle,
+  file,
+  flag,
+  type Given,
+  type Idle,
+  type Kind,
+  many,
+  parseDecimal,
+  parseRange,
+  percentRange,
+  type Range,
+  range,
+  single,
+  withDefault,
+} from '@lvs/plugin'
+import { parseAddress, parseNetwork } from '#core/address.ts'
+import { type Endpoint, parseEndpoint } from '#core/endpoint.ts'
+import type { Service } from '#core/service.ts'
+import { isInSubnet } from '#core/subnet.ts'
+import { address } from '#runtime/address-kinds.ts'
 import {
   checkOrder,
   configDefault,
@@ -15,7 +28,7 @@ import {
   keepalivedVersionOption,
   noKeepalivedOption,
   pidFile,
-} from '../config-options.ts'
+} from '#shared/config-options.ts'
 
 /** Selects the virtual servers of an address, of an address and a port, of a network, or of a firewall mark. */
 export type ServiceFilter =

@@ -1,3 +1,4 @@
+import { quoteWord } from '@lvs/plugin/text'
 import {
   type Action,
   cutting,
@@ -8,11 +9,10 @@ import {
   runAfter,
   type Steps,
   splitWarning,
-} from '../../core/action.ts'
-import type { Finding } from '../../core/finding.ts'
-import { formatService } from '../../core/service.ts'
-import { quoteWord } from '../../core/shell-word.ts'
-import { putServer, removeServer } from '../ipvs-commands.ts'
+} from '#core/action.ts'
+import { formatService } from '#core/service.ts'
+import type { Finding } from '#findings.ts'
+import { putServer, removeServer } from '#shared/ipvs-commands.ts'
 import {
   countPairs,
   hasQuorum,

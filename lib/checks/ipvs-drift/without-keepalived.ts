@@ -1,8 +1,8 @@
 /** The judges advise for keepalived. This file fits their advice to a rules file, and to the table alone. */
 
-import { type Action, elsewhere, fix, look } from '../../core/action.ts'
-import type { Finding } from '../../core/finding.ts'
-import { addService, putServer } from '../ipvs-commands.ts'
+import { type Action, elsewhere, fix, look } from '#core/action.ts'
+import type { Finding } from '#findings.ts'
+import { addService, putServer } from '#shared/ipvs-commands.ts'
 import type { ServiceDrift } from './compare/compare.ts'
 import { commandLimit } from './undo.ts'
 

@@ -1,4 +1,4 @@
-import type { Outcome } from '../../probe/outcome.ts'
+import type { Outcome } from '#probe/outcome.ts'
 import type { Backups } from './backup/facts.ts'
 import type { ConfigReading, Remark } from './file/facts.ts'
 import type { RunningFacts } from './running/facts.ts'

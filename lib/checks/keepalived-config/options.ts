@@ -1,9 +1,23 @@
-import { parseRange, type Range } from '../../core/range.ts'
-import { newestVersion } from '../../parsers/keepalived/version.ts'
-import type { Given } from '../../runtime/cli/common.ts'
-import { flag, type Kind, many, single } from '../../runtime/cli/option.ts'
-import { file, text, whyRangeNeverTriggers } from '../../runtime/cli/option-types.ts'
-import { configDefault, configFile, configId, configIdOption, keepalivedVersion } from '../config-options.ts'
+import {
+  file,
+  flag,
+  type Given,
+  type Kind,
+  many,
+  parseRange,
+  type Range,
+  single,
+  text,
+  whyRangeNeverTriggers,
+} from '@lvs/plugin'
+import { newestVersion } from '#parsers/keepalived/version.ts'
+import {
+  configDefault,
+  configFile,
+  configId,
+  configIdOption,
+  keepalivedVersion,
+} from '#shared/config-options.ts'
 
 const peerFile: Kind<string> = { ...file, example: '/var/backups/lvs2/keepalived.conf' }
 const backupPath: Kind<string> = {

@@ -1,7 +1,8 @@
-import { type About, type Finding, withEffects } from '../../core/finding.ts'
-import type { Part } from '../../core/part.ts'
-import type { Rules } from '../../core/rule.ts'
-import { dependencies, isNamed, linksOf } from '../dependencies.ts'
+import { type About, withEffects } from '#core/finding.ts'
+import type { Part } from '#core/part.ts'
+import type { Rules } from '#core/rule.ts'
+import type { Finding } from '#findings.ts'
+import { dependencies, isNamed, linksOf } from '#shared/dependencies.ts'
 import { directorRules } from './rules.ts'
 
 const rules: Rules = directorRules

@@ -1,8 +1,21 @@
-import type { Range } from '../../core/range.ts'
-import { families, type Given } from '../../runtime/cli/common.ts'
-import { type Idle, isGiven } from '../../runtime/cli/idle.ts'
-import { flag, type Kind, many, type Option, single } from '../../runtime/cli/option.ts'
-import { duration, file, host, percentRange, port, range } from '../../runtime/cli/option-types.ts'
+import {
+  duration,
+  families,
+  file,
+  flag,
+  type Given,
+  type Idle,
+  isGiven,
+  type Kind,
+  many,
+  type Option,
+  percentRange,
+  port,
+  type Range,
+  range,
+  single,
+} from '@lvs/plugin'
+import { host } from '#runtime/address-kinds.ts'
 import {
   checkOrder,
   configDefault,
@@ -11,9 +24,9 @@ import {
   leaderScriptOption,
   noKeepalivedOption,
   pidFile,
-} from '../config-options.ts'
-import { conntrackLimits } from '../kernel/facts.ts'
-import { firewallOption } from '../packet-filter/option.ts'
+} from '#shared/config-options.ts'
+import { conntrackLimits } from '#shared/kernel/facts.ts'
+import { firewallOption } from '#shared/packet-filter/option.ts'
 
 export interface ExpectedRole {
   /** undefined for all instances. */

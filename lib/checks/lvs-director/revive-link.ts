@@ -1,6 +1,6 @@
 /** keepalived takes the VIPs back as soon as an interface works. But the kernel does not restore the routes and IPv6 addresses. */
 
-import { type Action, daemon, fix, runAfter } from '../../core/action.ts'
+import { type Action, daemon, fix, runAfter } from '#core/action.ts'
 import { type DirectorView, isWorking } from './director-view.ts'
 
 /** No instance has a VIP or could take one, so a stop of keepalived cuts off nobody. A container may lack a command for it. */

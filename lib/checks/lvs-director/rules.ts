@@ -1,5 +1,5 @@
-import type { Rules } from '../../core/rule.ts'
-import { doorRules } from '../../runtime/door/rules.ts'
+import type { Rules } from '#core/rule.ts'
+import { doorRules } from '#runtime/door/rules.ts'
 import { daemonRules } from './daemon/rules.ts'
 import { fromOutsideRules } from './from-outside/rules.ts'
 import { ipvsRules } from './ipvs/rules.ts'

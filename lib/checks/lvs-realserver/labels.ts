@@ -1,4 +1,4 @@
-import { pingLabels } from '../vip-ping/labels.ts'
+import { pingLabels } from '#vip-ping/labels.ts'
 import type { RealServerFacts } from './facts.ts'
 import { portsToAsk } from './from-outside/options.ts'
 import type { RealServerOptions } from './options.ts'

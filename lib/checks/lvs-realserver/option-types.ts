@@ -1,9 +1,7 @@
-import { parseAddress } from '../../core/address.ts'
-import { parseEndpoint } from '../../core/endpoint.ts'
-import { canAlert, parseRange, type Range } from '../../core/range.ts'
-import type { Protocol } from '../../core/service.ts'
-import type { Kind } from '../../runtime/cli/option.ts'
-import { whyRangeNeverTriggers } from '../../runtime/cli/option-types.ts'
+import { canAlert, type Kind, parseRange, type Range, whyRangeNeverTriggers } from '@lvs/plugin'
+import { parseAddress } from '#core/address.ts'
+import { parseEndpoint } from '#core/endpoint.ts'
+import type { Protocol } from '#core/service.ts'
 
 /** Value kinds that only check_lvs_realserver has. */
 

@@ -1,11 +1,22 @@
-import { families, type Given } from '../../runtime/cli/common.ts'
-import { type Idle, isGiven } from '../../runtime/cli/idle.ts'
-import { flag, many, single, withDefault } from '../../runtime/cli/option.ts'
-import { address, choice, file, host, integer, interfaceName, text } from '../../runtime/cli/option-types.ts'
-import { checkConfigId, checkFamily, checkOrder, configOptionsFor } from '../config-options.ts'
-import { configOptions } from '../keepalived-config/options.ts'
-import { firewallOption } from '../packet-filter/option.ts'
-import { path, statusTexts } from '../vip-service/option-types.ts'
+import {
+  choice,
+  families,
+  file,
+  flag,
+  type Given,
+  type Idle,
+  integer,
+  isGiven,
+  many,
+  single,
+  text,
+  withDefault,
+} from '@lvs/plugin'
+import { configOptions } from '#keepalived-config/options.ts'
+import { address, host, interfaceName } from '#runtime/address-kinds.ts'
+import { checkConfigId, checkFamily, checkOrder, configOptionsFor } from '#shared/config-options.ts'
+import { firewallOption } from '#shared/packet-filter/option.ts'
+import { path, statusTexts } from '#vip-service/option-types.ts'
 import { loadRanges, servicePort, vipWithPort } from './option-types.ts'
 
 const [here, script, remote] = ['On the real server', 'The VIP script', 'From the monitoring host'] as const

@@ -1,5 +1,5 @@
-import type { Rules } from '../../core/rule.ts'
-import { doorRules } from '../../runtime/door/rules.ts'
+import type { Rules } from '#core/rule.ts'
+import { doorRules } from '#runtime/door/rules.ts'
 import { alsoDirectorRules } from './also-director/rules.ts'
 import { arpRules } from './arp/rules.ts'
 import { expectedRules } from './expected/rules.ts'

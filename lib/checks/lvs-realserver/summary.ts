@@ -1,13 +1,22 @@
-import { addressesOf, familyOf } from '../../core/address.ts'
-import { formatEndpoint } from '../../core/endpoint.ts'
-import { type Finding, group, metricsOf, state } from '../../core/finding.ts'
-import { groupAlike } from '../../core/group-alike.ts'
-import { countMetric, type Metric } from '../../core/metric.ts'
-import { type CheckedVip, mostChecked, type Observed } from '../../core/observed.ts'
-import { joinPhrases, type Phrase, say, spell } from '../../core/phrase.ts'
-import { count, joinWords, withVerb } from '../../core/text.ts'
-import { valueIfOk } from '../../probe/outcome.ts'
-import { describePacketFilter } from '../packet-filter/words.ts'
+import {
+  countMetric,
+  group,
+  joinPhrases,
+  type Metric,
+  metricsOf,
+  type Phrase,
+  say,
+  spell,
+  state,
+} from '@lvs/plugin'
+import { count, joinWords, withVerb } from '@lvs/plugin/text'
+import { addressesOf, familyOf } from '#core/address.ts'
+import { formatEndpoint } from '#core/endpoint.ts'
+import { groupAlike } from '#core/group-alike.ts'
+import { type CheckedVip, mostChecked, type Observed } from '#core/observed.ts'
+import type { Finding } from '#findings.ts'
+import { valueIfOk } from '#probe/outcome.ts'
+import { describePacketFilter } from '#shared/packet-filter/words.ts'
 import { listUnfiltered } from './arp/exposure.ts'
 import type { LocalFacts, Target } from './facts.ts'
 import type { Listening } from './service/listening.ts'

@@ -1,5 +1,5 @@
-import { type Action, elsewhere, look } from '../../core/action.ts'
-import { quoteWord } from '../../core/shell-word.ts'
+import { quoteWord } from '@lvs/plugin/text'
+import { type Action, elsewhere, look } from '#core/action.ts'
 
 export function findByMac(device: string, mac: string | undefined): Action {
   return look('Find the host by its MAC', `tcpdump -nei ${quoteWord(device)} ether host ${mac}`)

@@ -1,7 +1,7 @@
-import type { Sender } from '../../parsers/arp/advert.ts'
-import type { Round } from '../../parsers/arp/round.ts'
-import type { Neighbour } from '../../parsers/host/neighbour.ts'
-import type { Failure, Outcome } from '../../probe/outcome.ts'
+import type { Sender } from '#parsers/arp/advert.ts'
+import type { Round } from '#parsers/arp/round.ts'
+import type { Neighbour } from '#parsers/host/neighbour.ts'
+import type { Failure, Outcome } from '#probe/outcome.ts'
 
 /** What the check has read and heard, as plain JSON and without passwords: an incident's facts can become a fixture. */
 export interface ConflictFacts {

@@ -1,4 +1,4 @@
-import { familyOf } from '../../core/address.ts'
+import { familyOf } from '#core/address.ts'
 import { allVipsOf, type ConflictFacts } from './facts.ts'
 import { type ConflictOptions, listVips } from './options.ts'
 

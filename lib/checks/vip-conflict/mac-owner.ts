@@ -1,8 +1,9 @@
-import type { About } from '../../core/finding.ts'
-import { groupAlike } from '../../core/group-alike.ts'
-import { hostAt, listPhrases, type Phrase, say, thisHost } from '../../core/phrase.ts'
-import { clean, listSome } from '../../core/text.ts'
-import { describeOrigin, linkLocalOf, readVirtualMac } from '../../parsers/arp/mac.ts'
+import { type Phrase, say } from '@lvs/plugin'
+import { clean, listSome } from '@lvs/plugin/text'
+import type { About } from '#core/finding.ts'
+import { groupAlike } from '#core/group-alike.ts'
+import { hostAt, listPhrases, thisHost } from '#core/phrase.ts'
+import { describeOrigin, linkLocalOf, readVirtualMac } from '#parsers/arp/mac.ts'
 import { type ConflictFacts, instanceOf, instancesOf } from './facts.ts'
 
 /** The host or the virtual router that a MAC belongs to. */

@@ -1,10 +1,18 @@
-import { familyOf } from '../../core/address.ts'
-import { count } from '../../core/text.ts'
-import { parseMac } from '../../parsers/arp/mac.ts'
-import { chosenFamily, families, type Given } from '../../runtime/cli/common.ts'
-import type { Idle } from '../../runtime/cli/idle.ts'
-import { type Kind, many, single, withDefault } from '../../runtime/cli/option.ts'
-import { address, integer, interfaceName } from '../../runtime/cli/option-types.ts'
+import {
+  chosenFamily,
+  families,
+  type Given,
+  type Idle,
+  integer,
+  type Kind,
+  many,
+  single,
+  withDefault,
+} from '@lvs/plugin'
+import { count } from '@lvs/plugin/text'
+import { familyOf } from '#core/address.ts'
+import { parseMac } from '#parsers/arp/mac.ts'
+import { address, interfaceName } from '#runtime/address-kinds.ts'
 import {
   checkConfigId,
   checkFamily,
@@ -12,7 +20,7 @@ import {
   configIdOption,
   keepalivedVersionOption,
   noKeepalivedOption,
-} from '../config-options.ts'
+} from '#shared/config-options.ts'
 import { planRound, usualCount } from './plan.ts'
 
 /** A host with its MAC, or with an address in this network that leads to its MAC. */

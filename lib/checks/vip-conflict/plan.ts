@@ -1,4 +1,4 @@
-import { Turns } from '../../probe/turns.ts'
+import { Turns } from '#probe/turns.ts'
 
 /** How many VIPs the check asks for at the same time. */
 const sideBySide = 100

@@ -1,8 +1,8 @@
-import { type Finding, makeReporter } from '../../core/finding.ts'
-import type { Rules } from '../../core/rule.ts'
-import type { Values } from '../../core/values.ts'
-import type { Failure } from '../../probe/outcome.ts'
-import { doorRules } from '../../runtime/door/rules.ts'
+import { type FindingOf, makeReporter } from '#core/finding.ts'
+import type { Rules } from '#core/rule.ts'
+import type { Values } from '#core/values.ts'
+import type { Failure } from '#probe/outcome.ts'
+import { doorRules } from '#runtime/door/rules.ts'
 import { advertRules } from './adverts/rules.ts'
 import { answerRules } from './answers/rules.ts'
 import { requestRules } from './requests/rules.ts'
@@ -24,6 +24,6 @@ export function reportFailure(
   subject: string,
   { kind, text, hint }: Failure,
   values?: Values,
-): Finding {
+): FindingOf<ConflictRule> {
   return report(rule, subject + text, { values: { ...values, failure: kind }, actions: hint })
 }

@@ -1,8 +1,8 @@
-import { parseAddress } from '../../core/address.ts'
-import type { FirstHop } from '../../probe/host/first-hop.ts'
-import type { OwnAddress } from '../../probe/host/own-address.ts'
-import type { PingReply } from '../../probe/net/ping.ts'
-import type { Failure, Outcome } from '../../probe/outcome.ts'
+import { parseAddress } from '#core/address.ts'
+import type { FirstHop } from '#probe/host/first-hop.ts'
+import type { OwnAddress } from '#probe/host/own-address.ts'
+import type { PingReply } from '#probe/net/ping.ts'
+import type { Failure, Outcome } from '#probe/outcome.ts'
 
 /** The answer of one target. */
 export interface TargetFacts {

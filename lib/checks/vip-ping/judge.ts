@@ -1,23 +1,24 @@
-import { elsewhere, fix, look } from '../../core/action.ts'
-import { parseAddress } from '../../core/address.ts'
 import {
-  type About,
-  combineProblems,
+  atLeast,
   type Extras,
-  type Finding,
+  formatNumber,
   group,
-  override,
+  type Metric,
+  type Phrase,
+  type State,
+  say,
   state,
-} from '../../core/finding.ts'
-import type { Metric } from '../../core/metric.ts'
-import { askingHost, hostAt, type Phrase, say } from '../../core/phrase.ts'
-import { atLeast, formatNumber } from '../../core/range.ts'
-import { quoteWord } from '../../core/shell-word.ts'
-import type { State } from '../../core/state.ts'
-import { count } from '../../core/text.ts'
-import type { FirstHop } from '../../probe/host/first-hop.ts'
-import type { PingReply } from '../../probe/net/ping.ts'
-import { type Failure, type FailureKind, valueIfOk } from '../../probe/outcome.ts'
+} from '@lvs/plugin'
+import { override } from '@lvs/plugin/runner'
+import { count, quoteWord } from '@lvs/plugin/text'
+import { elsewhere, fix, look } from '#core/action.ts'
+import { parseAddress } from '#core/address.ts'
+import { type About, combineProblems } from '#core/finding.ts'
+import { askingHost, hostAt } from '#core/phrase.ts'
+import type { Finding } from '#findings.ts'
+import type { FirstHop } from '#probe/host/first-hop.ts'
+import type { PingReply } from '#probe/net/ping.ts'
+import { type Failure, type FailureKind, valueIfOk } from '#probe/outcome.ts'
 import { addressOf, type PingFacts, type TargetFacts } from './facts.ts'
 import { adviseNext, blameOwnHost, reportAskedItself, reportOwnNetwork } from './judge-own-host.ts'
 import type { PingOptions } from './options.ts'

@@ -1,7 +1,5 @@
-import { parseAddress } from '../../core/address.ts'
-import { parseDecimal } from '../../core/range.ts'
-import type { Kind } from '../../runtime/cli/option.ts'
-import { integer } from '../../runtime/cli/option-types.ts'
+import { integer, type Kind, parseDecimal } from '@lvs/plugin'
+import { parseAddress } from '#core/address.ts'
 
 /** The limits of one state. */
 export interface PingLimits {

@@ -1,10 +1,8 @@
-import { groupAlike } from '../../core/group-alike.ts'
-import { count } from '../../core/text.ts'
-import type { Given } from '../../runtime/cli/common.ts'
-import type { Idle } from '../../runtime/cli/idle.ts'
-import { flag, many, single, withDefault } from '../../runtime/cli/option.ts'
-import { host, integer } from '../../runtime/cli/option-types.ts'
-import { checkConfigId, checkFamily, configOptionsFor } from '../config-options.ts'
+import { flag, type Given, type Idle, integer, many, single, withDefault } from '@lvs/plugin'
+import { count } from '@lvs/plugin/text'
+import { groupAlike } from '#core/group-alike.ts'
+import { host } from '#runtime/address-kinds.ts'
+import { checkConfigId, checkFamily, configOptionsFor } from '#shared/config-options.ts'
 import {
   dataBytes,
   interval,

@@ -1,10 +1,10 @@
-import type { Standing } from '../../parsers/exchange/standing.ts'
-import type { Flaw } from '../../parsers/http/flaws.ts'
-import type { Model } from '../../parsers/keepalived/model.ts'
-import type { FirstHop } from '../../probe/host/first-hop.ts'
-import type { OwnAddress } from '../../probe/host/own-address.ts'
-import type { ConnectionFacts, Timed } from '../../probe/net/connection-facts.ts'
-import type { Failure } from '../../probe/outcome.ts'
+import type { Standing } from '#parsers/exchange/standing.ts'
+import type { Flaw } from '#parsers/http/flaws.ts'
+import type { Model } from '#parsers/keepalived/model.ts'
+import type { FirstHop } from '#probe/host/first-hop.ts'
+import type { OwnAddress } from '#probe/host/own-address.ts'
+import type { ConnectionFacts, Timed } from '#probe/net/connection-facts.ts'
+import type { Failure } from '#probe/outcome.ts'
 
 export interface AskedService {
   /** The VIP, or its name. */

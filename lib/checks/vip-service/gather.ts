@@ -1,13 +1,12 @@
-import { isOfLoopback } from '../../core/address.ts'
-import { type Endpoint, formatEndpoint } from '../../core/endpoint.ts'
-import { type Deadline, remaining, withinSeconds } from '../../probe/deadline.ts'
-import type { FirstHop } from '../../probe/host/first-hop.ts'
-import { resolve } from '../../probe/net/resolve.ts'
-import type { Target } from '../../probe/net/target.ts'
-import type { Failure } from '../../probe/outcome.ts'
-import { waitAtMost } from '../../probe/pause.ts'
-import type { Probes } from '../../probe/probes.ts'
-import { chosenFamily } from '../../runtime/cli/common.ts'
+import { chosenFamily, type Deadline, remaining, withinSeconds } from '@lvs/plugin'
+import { isOfLoopback } from '#core/address.ts'
+import { type Endpoint, formatEndpoint } from '#core/endpoint.ts'
+import type { FirstHop } from '#probe/host/first-hop.ts'
+import { resolve } from '#probe/net/resolve.ts'
+import type { Target } from '#probe/net/target.ts'
+import type { Failure } from '#probe/outcome.ts'
+import { waitAtMost } from '#probe/pause.ts'
+import type { Probes } from '#probe/probes.ts'
 import { type AskedService, type Conversation, isUnheard, type ServiceFacts } from './facts.ts'
 import type { ServiceOptions } from './options.ts'
 import { listRealServers } from './real-servers/gather.ts'
@@ -106,7 +105,7 @@ async function lookIfSilent(
   const addresses = await resolve(host, family, deadline)
   const [address] = addresses.ok ? addresses.value : []
   if (address === undefined || isOfLoopback(address)) return undefined
-  const { findFirstHop } = await import('../../probe/host/first-hop.ts')
+  const { findFirstHop } = await import('#probe/host/first-hop.ts')
   return findFirstHop(address, probes, deadline, 'this host')
 }
 

@@ -1,5 +1,4 @@
-import { type Given, idleOnMetrics } from '../../runtime/cli/common.ts'
-import type { Idle } from '../../runtime/cli/idle.ts'
+import { type Given, type Idle, idleOnMetrics } from '@lvs/plugin'
 import type { HttpGiven } from './http/options.ts'
 import { asksForPage, followsRedirects, usesTls } from './http/request.ts'
 import type { ServiceOptions, serviceOptions } from './options.ts'

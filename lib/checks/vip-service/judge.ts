@@ -1,10 +1,12 @@
-import { familyOf, parseAddress } from '../../core/address.ts'
-import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
-import { type About, type Finding, group, override, prefixLabels, statementsOf } from '../../core/finding.ts'
-import type { RequestResult } from '../../core/observed.ts'
-import { say } from '../../core/phrase.ts'
-import { formatService } from '../../core/service.ts'
-import { blameOwnHost, isUnclaimed } from '../vip-ping/judge-own-host.ts'
+import { group, say, statementsOf } from '@lvs/plugin'
+import { override } from '@lvs/plugin/runner'
+import { familyOf, parseAddress } from '#core/address.ts'
+import { formatEndpoint, parseEndpoint } from '#core/endpoint.ts'
+import { type About, prefixLabels } from '#core/finding.ts'
+import type { RequestResult } from '#core/observed.ts'
+import { formatService } from '#core/service.ts'
+import type { Finding } from '#findings.ts'
+import { blameOwnHost, isUnclaimed } from '#vip-ping/judge-own-host.ts'
 import {
   type AttemptVerdict,
   hasFailed,

@@ -1,5 +1,5 @@
 /** The perfdata labels of check_vip_service, for each protocol. */
-import { formatEndpoint } from '../../core/endpoint.ts'
+import { formatEndpoint } from '#core/endpoint.ts'
 import type { DnsFacts } from './dns/facts.ts'
 import { type DnsGiven, nameServerOf } from './dns/options.ts'
 import type { Conversation, ServiceFacts } from './facts.ts'

@@ -1,9 +1,17 @@
-import { type Endpoint, parseEndpoint, parseHost } from '../../core/endpoint.ts'
-import { canAlert, parseRange, type Range } from '../../core/range.ts'
-import { quote } from '../../core/text.ts'
-import type { TlsVersion } from '../../probe/net/target.ts'
-import type { Kind } from '../../runtime/cli/option.ts'
-import { adviseHost, choice, range, text, whyRangeNeverTriggers } from '../../runtime/cli/option-types.ts'
+import {
+  canAlert,
+  choice,
+  type Kind,
+  parseRange,
+  type Range,
+  range,
+  text,
+  whyRangeNeverTriggers,
+} from '@lvs/plugin'
+import { quote } from '@lvs/plugin/text'
+import { type Endpoint, parseEndpoint, parseHost } from '#core/endpoint.ts'
+import type { TlsVersion } from '#probe/net/target.ts'
+import { adviseHost } from '#runtime/address-kinds.ts'
 import { compilePattern, matchesEverything, matchesNothing } from './http/posix-pattern.ts'
 
 /** A threshold for the time of an answer. */

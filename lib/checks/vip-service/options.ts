@@ -1,9 +1,20 @@
-import { warnsFirst } from '../../core/range.ts'
-import type { ProxyVersion } from '../../probe/net/proxy-header.ts'
-import type { Given } from '../../runtime/cli/common.ts'
-import { flag, many, maybe, single, type Values, withDefault } from '../../runtime/cli/option.ts'
-import { choice, endpoint, file, integer, percentRange } from '../../runtime/cli/option-types.ts'
-import { checkConfigId, checkOrder, configOptionsFor } from '../config-options.ts'
+import {
+  choice,
+  file,
+  flag,
+  type Given,
+  integer,
+  many,
+  maybe,
+  percentRange,
+  single,
+  type Values,
+  warnsFirst,
+  withDefault,
+} from '@lvs/plugin'
+import type { ProxyVersion } from '#probe/net/proxy-header.ts'
+import { endpoint } from '#runtime/address-kinds.ts'
+import { checkConfigId, checkOrder, configOptionsFor } from '#shared/config-options.ts'
 import { certificateDays, responseTime, tlsVersion } from './option-types.ts'
 
 /** The options that both modes of check_vip_service have. */

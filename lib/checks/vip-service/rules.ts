@@ -1,5 +1,5 @@
-import { makeReporter } from '../../core/finding.ts'
-import type { Rules } from '../../core/rule.ts'
+import { makeReporter } from '#core/finding.ts'
+import type { Rules } from '#core/rule.ts'
 import { connectionRules } from './connection/rules.ts'
 import { databaseRules } from './database/rules.ts'
 import { dnsRules } from './dns/rules.ts'

@@ -1,8 +1,7 @@
-import { viewDirector } from '../../checks/lvs-director/director-view.ts'
-import type { LocalFacts } from '../../checks/lvs-director/facts.ts'
-import type { DirectorOptions } from '../../checks/lvs-director/options.ts'
-import { judgeSenders } from '../../checks/lvs-director/packet-filter/judge/adverts.ts'
-import type { AdvertFilter } from '../wire/answer.ts'
+import type { LocalDirectorFacts as LocalFacts } from '@lvs/checks/facts'
+import { judgeSenders, viewDirector } from '@lvs/checks/helpers'
+import type { DirectorOptions } from '@lvs/checks/options'
+import type { AdvertFilter } from '#wire/answer.ts'
 import { summarize } from './summarize.ts'
 
 const mostDrops = 20

@@ -1,18 +1,19 @@
-import type { LocalFacts } from '../../checks/lvs-director/facts.ts'
-import type { InstanceLog } from '../../checks/lvs-director/log/facts.ts'
-import { isOfNamesake } from '../../checks/lvs-director/log/gather.ts'
-import { spell } from '../../core/phrase.ts'
-import { shorten } from '../../core/text.ts'
-import type { LogLine, Reload } from '../../parsers/log/event.ts'
-import { findReloads } from '../../parsers/log/reloads.ts'
-import { foreignKinds } from '../../parsers/log/role-history.ts'
-import { findServerChanges } from '../../parsers/log/server-changes.ts'
-import { findTransitions } from '../../parsers/log/transitions.ts'
-import { listOutbreaks } from '../../parsers/log/troubles.ts'
-import { readLogOf } from '../../probe/host/keepalived-log.ts'
-import { valueIfOk } from '../../probe/outcome.ts'
-import type { History, LogEvent, Past } from '../wire/answer.ts'
-import { logNotes } from '../wire/write-answer.ts'
+import type { InstanceLog, LocalDirectorFacts as LocalFacts } from '@lvs/checks/facts'
+import { isOfNamesake } from '@lvs/checks/helpers'
+import {
+  findReloads,
+  findServerChanges,
+  findTransitions,
+  foreignKinds,
+  type LogLine,
+  listOutbreaks,
+  type Reload,
+} from '@lvs/checks/parsers'
+import { readLogOf, valueIfOk } from '@lvs/checks/probe'
+import { spell } from '@lvs/plugin'
+import { shorten } from '@lvs/plugin/text'
+import type { History, LogEvent, Past } from '#wire/answer.ts'
+import { logNotes } from '#wire/write-answer.ts'
 import type { Context } from './run-check.ts'
 
 const mostEvents = 1_000

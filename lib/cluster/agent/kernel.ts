@@ -1,24 +1,24 @@
 /** The settings and the connections of IPVS, for predictions. */
 
-import { type NoteSource, reportSource } from '../../balancers/source.ts'
-import type { DriftFacts, ExpectedFacts } from '../../checks/ipvs-drift/facts.ts'
-import type { LocalFacts } from '../../checks/lvs-director/facts.ts'
-import { withoutQueued } from '../../checks/lvs-director/path/gather/count-answers.ts'
-import { formatEndpoint } from '../../core/endpoint.ts'
-import { undefinedIfEmpty } from '../../core/lists.ts'
-import { formatService } from '../../core/service.ts'
-import { formats } from '../../parsers/host/formats.ts'
-import { type Print, summarizeConnections } from '../../parsers/ipvs/connection-sample.ts'
-import { type Connection, parseConnections } from '../../parsers/ipvs/connections.ts'
-import type { TableService } from '../../parsers/ipvs/table.ts'
-import { withinSeconds } from '../../probe/deadline.ts'
-import { askCounters } from '../../probe/host/ipvs.ts'
-import { netFolder, readKernelFileStart } from '../../probe/host/sources.ts'
-import { readSysctl } from '../../probe/host/sysctl.ts'
-import { type Failure, type Outcome, valueIfOk } from '../../probe/outcome.ts'
-import type { Probes } from '../../probe/probes.ts'
-import { type Kernel, kernelSettings, type Load } from '../../simulation/ipvs/kernel.ts'
-import type { View } from '../wire/answer.ts'
+import { type NoteSource, reportSource } from '@lvs/checks/balancers'
+import { formatEndpoint, formatService, undefinedIfEmpty } from '@lvs/checks/core'
+import type { DriftFacts, ExpectedFacts, LocalDirectorFacts as LocalFacts } from '@lvs/checks/facts'
+import { withoutQueued } from '@lvs/checks/helpers'
+import { type Connection, formats, parseConnections, type TableService } from '@lvs/checks/parsers'
+import {
+  askCounters,
+  type Failure,
+  netFolder,
+  type Outcome,
+  type Probes,
+  readKernelFileStart,
+  readSysctl,
+  valueIfOk,
+} from '@lvs/checks/probe'
+import { type Kernel, kernelSettings, type Load } from '@lvs/checks/simulation'
+import { withinSeconds } from '@lvs/plugin'
+import { type Print, summarizeConnections } from '#parsers/ipvs/connection-sample.ts'
+import type { View } from '#wire/answer.ts'
 import { type Context, secondsLeft } from './run-check.ts'
 
 export interface Reading extends Pick<Kernel, 'settings' | 'sample'> {
@@ -146,7 +146,7 @@ export async function gatherTraffic(
     noteSource(reportSource(source, text))
     return undefined
   }
-  const { followConnections } = await import('../../balancers/ipvs/traffic.ts')
+  const { followConnections } = await import('#balancers/ipvs/traffic.ts')
   const all = await followConnections({ services, connections, time, oneIn, readAgain }, probes, deadline)
   return undefinedIfEmpty(all)
 }
@@ -166,7 +166,7 @@ export async function gatherCounters(
   // ipvsadm would load the module, and it only sees its own network namespace.
   if (!table.ok || !expected.ok || table.value.saved || table.value.services.length === 0) return undefined
   if (isTableElsewhere(expected.value, director) || secondsLeft(deadline) < mostSeconds) return undefined
-  const { mayAdminister } = await import('../../probe/host/firewall.ts')
+  const { mayAdminister } = await import('@lvs/checks/lazy/firewall')
   if (!mayUseSudo && !(await mayAdminister(probes))) return undefined
   const counters = valueIfOk(await askCounters([], probes, withinSeconds(mostSeconds, deadline)))
   if (counters === undefined) return undefined

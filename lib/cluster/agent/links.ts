@@ -1,12 +1,10 @@
 /** What decides whether the kernel removes several VIPs together. */
 
-import { readSetting } from '../../checks/kernel/gather.ts'
-import type { LocalFacts } from '../../checks/lvs-director/facts.ts'
-import { familyOf } from '../../core/address.ts'
-import { undefinedIfEmpty } from '../../core/lists.ts'
-import { networkOf } from '../../core/subnet.ts'
-import type { Probes } from '../../probe/probes.ts'
-import type { Link } from '../../simulation/situation.ts'
+import { familyOf, networkOf, undefinedIfEmpty } from '@lvs/checks/core'
+import type { LocalDirectorFacts as LocalFacts } from '@lvs/checks/facts'
+import type { Probes } from '@lvs/checks/probe'
+import { readSetting } from '@lvs/checks/shared'
+import type { Link } from '@lvs/checks/simulation'
 
 const most = { links: 100, addresses: 200 }
 

@@ -1,9 +1,7 @@
 import { basename, join } from 'node:path'
-import { splitWords } from '../../core/shell-word.ts'
-import { type NrpeConfig, parseNrpeConfig } from '../../parsers/host/nrpe-config.ts'
-import { type ConfigLocation, locateConfig } from '../../probe/host/keepalived-config.ts'
-import { listNames, readTextFile } from '../../probe/host/text-file.ts'
-import type { Probes } from '../../probe/probes.ts'
+import { type ConfigLocation, listNames, locateConfig, type Probes, readTextFile } from '@lvs/checks/probe'
+import { splitWords } from '@lvs/plugin/text'
+import { type NrpeConfig, parseNrpeConfig } from '#parsers/host/nrpe-config.ts'
 
 const fileLimit = 4_000_000
 const nameLimit = 200_000

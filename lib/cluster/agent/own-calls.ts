@@ -1,16 +1,16 @@
-import { listOtherServers, noKeepalived } from '../../checks/other-servers/find.ts'
-import { isOfLoopback } from '../../core/address.ts'
-import type { Interface } from '../../parsers/host/interface.ts'
-import { defaultConfigs } from '../../parsers/host/keepalived-process.ts'
-import type { Model } from '../../parsers/keepalived/model.ts'
-import { listVipsWithoutVrrp } from '../../parsers/keepalived/services.ts'
-import type { Deadline } from '../../probe/deadline.ts'
-import { readModel } from '../../probe/host/config-model.ts'
-import { readInterfaces } from '../../probe/host/iproute.ts'
-import { type ConfigLocation, locateConfig } from '../../probe/host/keepalived-config.ts'
-import { readLocalAddresses } from '../../probe/host/local-addresses.ts'
-import { valueIfOk } from '../../probe/outcome.ts'
-import type { Probes } from '../../probe/probes.ts'
+import { isOfLoopback } from '@lvs/checks/core'
+import { defaultConfigs, type Interface, listVipsWithoutVrrp, type Model } from '@lvs/checks/parsers'
+import {
+  type ConfigLocation,
+  locateConfig,
+  type Probes,
+  readInterfaces,
+  readLocalAddresses,
+  readModel,
+  valueIfOk,
+} from '@lvs/checks/probe'
+import { listOtherServers, noKeepalived } from '@lvs/checks/shared'
+import type { Deadline } from '@lvs/plugin'
 import { hasKeepalived, listCalls, listCallsOfDirector, readNrpe } from './nrpe-calls.ts'
 
 /** Only the names of the checks matter. */

@@ -1,28 +1,36 @@
-import { findProxies } from '../../balancers/proxy/running.ts'
-import { limitSources, type NoteSource, type SourceReport } from '../../balancers/source.ts'
-import { compareFacts } from '../../checks/ipvs-drift/compare/compare.ts'
-import type { DriftFacts } from '../../checks/ipvs-drift/facts.ts'
-import type { DirectorFacts, LocalFacts } from '../../checks/lvs-director/facts.ts'
-import type { DirectorOptions } from '../../checks/lvs-director/options.ts'
-import { listSources } from '../../checks/lvs-director/packet-filter/adverts-to-follow.ts'
-import { locateVips } from '../../checks/lvs-director/roles/vip-locations.ts'
-import type { RealServerFacts } from '../../checks/lvs-realserver/facts.ts'
-import { listOwnServices } from '../../checks/lvs-realserver/on-director/readiness.ts'
-import { elsewhere, look } from '../../core/action.ts'
-import { addressesOf, vipsOf } from '../../core/address.ts'
-import { formatEndpoint } from '../../core/endpoint.ts'
-import { unique, uniqueBy } from '../../core/lists.ts'
-import { formatService } from '../../core/service.ts'
-import { splitWords } from '../../core/shell-word.ts'
-import { runInTurns, waitUntilIdle } from '../../probe/concurrency.ts'
-import { readLocalAddresses } from '../../probe/host/local-addresses.ts'
-import { readHostName } from '../../probe/host/text-file.ts'
-import { type Outcome, valueIfOk } from '../../probe/outcome.ts'
-import type { TableRow } from '../../simulation/situation.ts'
-import type { ClusterOptions } from '../site/options/options.ts'
-import { emptyLayout, listServices } from '../site/plan/layout.ts'
-import type { AdvertFilter, Instance, View } from '../wire/answer.ts'
-import type { Layout, VirtualService } from '../wire/layout.ts'
+import { findProxies, limitSources, type NoteSource, type SourceReport } from '@lvs/checks/balancers'
+import {
+  addressesOf,
+  elsewhere,
+  formatEndpoint,
+  formatService,
+  look,
+  unique,
+  uniqueBy,
+  vipsOf,
+} from '@lvs/checks/core'
+import type {
+  DirectorFacts,
+  DriftFacts,
+  LocalDirectorFacts as LocalFacts,
+  RealServerFacts,
+} from '@lvs/checks/facts'
+import { compareFacts, listOwnServices, listSources, locateVips } from '@lvs/checks/helpers'
+import type { DirectorOptions } from '@lvs/checks/options'
+import {
+  type Outcome,
+  readHostName,
+  readLocalAddresses,
+  runInTurns,
+  valueIfOk,
+  waitUntilIdle,
+} from '@lvs/checks/probe'
+import type { TableRow } from '@lvs/checks/simulation'
+import { splitWords } from '@lvs/plugin/text'
+import type { ClusterOptions } from '#site/options/options.ts'
+import { emptyLayout, listServices } from '#site/plan/layout.ts'
+import type { AdvertFilter, Instance, View } from '#wire/answer.ts'
+import type { Layout, VirtualService } from '#wire/layout.ts'
 import { describePast, readHistory } from './history.ts'
 import { describeKernel, gatherCounters, gatherTraffic, readKernel } from './kernel.ts'
 import { describeLinks } from './links.ts'

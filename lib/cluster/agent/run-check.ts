@@ -1,24 +1,24 @@
-import type { RealServerFacts } from '../../checks/lvs-realserver/facts.ts'
-import { type Action, fix } from '../../core/action.ts'
-import { quote } from '../../core/text.ts'
-import { type Deadline, remaining } from '../../probe/deadline.ts'
-import { isStarved, overload } from '../../probe/overload.ts'
-import type { Probes } from '../../probe/probes.ts'
-import type { Check } from '../../runtime/check.ts'
-import { commonOptions } from '../../runtime/cli/common.ts'
-import { graceMs } from '../../runtime/clock.ts'
+import { type Action, fix } from '@lvs/checks/core'
+import type { RealServerFacts } from '@lvs/checks/facts'
+import type { Probes } from '@lvs/checks/probe'
+import { type Check, describeTarget, type Examined } from '@lvs/checks/runtime'
+import { type Deadline, remaining } from '@lvs/plugin'
 import {
+  commonOptions,
   describeBug,
-  describeTarget,
   examine,
+  graceMs,
+  isStarved,
   listGiven,
   loadCall,
+  overload,
   present,
   type Result,
-} from '../../runtime/run.ts'
-import { report } from '../rules/cluster.ts'
-import type { Report } from '../wire/answer.ts'
-import type { Snapshot } from '../wire/look.ts'
+} from '@lvs/plugin/runner'
+import { quote } from '@lvs/plugin/text'
+import { report } from '#rules/cluster.ts'
+import type { Report } from '#wire/answer.ts'
+import type { Snapshot } from '#wire/look.ts'
 import { summarizeCertificates } from './certificates.ts'
 import { summarize } from './summarize.ts'
 
@@ -116,7 +116,7 @@ export async function runCheck(
       finding,
       facts,
       forCluster = finding,
-    } = await examine({ ...call, values }, deadline.signal, {
+    }: Examined = await examine({ ...call, values }, deadline.signal, {
       probes,
       colour: false,
       isHurried,

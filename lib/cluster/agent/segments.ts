@@ -1,21 +1,21 @@
 /** The TCP segments that this host has had to send again. If they are many, it finds out whether one client explains them. */
 
-import { findProxies } from '../../balancers/proxy/running.ts'
-import type { NoteSource } from '../../balancers/source.ts'
-import { followCounters, type Reading } from '../../balancers/traffic/counters.ts'
-import { findHarm } from '../../balancers/traffic/harm.ts'
-import { resentLimits, type Traffic } from '../../balancers/traffic/traffic.ts'
-import { splitAddress } from '../../balancers/tree.ts'
-import { orderBy, sumOf } from '../../core/lists.ts'
-import { formats } from '../../parsers/host/formats.ts'
-import { isUnanswered } from '../../parsers/host/neighbour.ts'
-import { type PeerSegments, parsePeerSegments } from '../../parsers/host/resources.ts'
-import { remaining } from '../../probe/deadline.ts'
-import { readKernelCounters } from '../../probe/host/kernel-counters.ts'
-import { readNeighbours } from '../../probe/host/neighbours.ts'
-import { askProgram } from '../../probe/host/sources.ts'
-import { valueIfOk } from '../../probe/outcome.ts'
-import type { Segments } from '../wire/traffic.ts'
+import {
+  findHarm,
+  findProxies,
+  followCounters,
+  type NoteSource,
+  type Reading,
+  resentLimits,
+  splitAddress,
+  type Traffic,
+} from '@lvs/checks/balancers'
+import { orderBy, sumOf } from '@lvs/checks/core'
+import { formats, isUnanswered } from '@lvs/checks/parsers'
+import { askProgram, readKernelCounters, readNeighbours, valueIfOk } from '@lvs/checks/probe'
+import { remaining } from '@lvs/plugin'
+import { type PeerSegments, parsePeerSegments } from '#parsers/host/resources.ts'
+import type { Segments } from '#wire/traffic.ts'
 import type { Context } from './run-check.ts'
 
 const sample = { size: 56, packets: 150, interval: 0.01, seconds: 3 }

@@ -1,12 +1,11 @@
 /** With DR and TUN, a director sees no answers. So each real server shows what its clients have got. */
 
-import type { ServedPort } from '../../balancers/proxy/served.ts'
-import type { NoteSource } from '../../balancers/source.ts'
-import type { RealServerFacts } from '../../checks/lvs-realserver/facts.ts'
-import { socketPlaceOf } from '../../checks/lvs-realserver/service/listening.ts'
-import { formatEndpoint } from '../../core/endpoint.ts'
-import { undefinedIfEmpty, uniqueBy } from '../../core/lists.ts'
-import type { View } from '../wire/answer.ts'
+import type { NoteSource } from '@lvs/checks/balancers'
+import { formatEndpoint, undefinedIfEmpty, uniqueBy } from '@lvs/checks/core'
+import type { RealServerFacts } from '@lvs/checks/facts'
+import { socketPlaceOf } from '@lvs/checks/helpers'
+import type { ServedPort } from '#balancers/proxy/served.ts'
+import type { View } from '#wire/answer.ts'
 import type { Context } from './run-check.ts'
 
 const mostPorts: number = 200
@@ -27,7 +26,7 @@ export async function gatherServedTraffic(
     return { key, address, port: socket.port }
   })
   if (ports.length === 0) return undefined
-  const { readServedTraffic } = await import('../../balancers/proxy/served.ts')
+  const { readServedTraffic } = await import('#balancers/proxy/served.ts')
   const distinct: ServedPort[] = uniqueBy(ports, ({ key }) => key)
   const all = await readServedTraffic(distinct.slice(0, mostPorts), noteSource, probes, deadline)
   return undefinedIfEmpty(all)

@@ -1,11 +1,9 @@
-import { findLoaded, findStartTime } from '../../checks/lvs-director/daemon/config-loaded.ts'
-import type { LocalFacts } from '../../checks/lvs-director/facts.ts'
-import type { LogFacts } from '../../checks/lvs-director/log/facts.ts'
-import type { Candidate, Tracker } from '../../parsers/keepalived/candidate.ts'
-import type { Refusal, TrackingLog } from '../../parsers/log/tracking.ts'
-import { valueIfOk } from '../../probe/outcome.ts'
-import { findPriority } from '../../simulation/vrrp/priority.ts'
-import type { Standing, TrackerState } from '../wire/answer.ts'
+import type { LocalDirectorFacts as LocalFacts, LogFacts } from '@lvs/checks/facts'
+import { findLoaded, findStartTime } from '@lvs/checks/helpers'
+import type { Candidate, Refusal, Tracker, TrackingLog } from '@lvs/checks/parsers'
+import { valueIfOk } from '@lvs/checks/probe'
+import { findPriority } from '@lvs/checks/simulation'
+import type { Standing, TrackerState } from '#wire/answer.ts'
 
 /** The answer of an agent has little room. */
 const mostInstances = 50

@@ -1,29 +1,21 @@
-import { syncDaemonGap } from '../../checks/ipvs-drift/facts.ts'
-import { shareRules } from '../../checks/ipvs-drift/shares/rules.ts'
-import { notAsked } from '../../checks/packet-filter/facts.ts'
-import { type Action, spellHint } from '../../core/action.ts'
-import { parseEndpoint } from '../../core/endpoint.ts'
-import {
-  type About,
-  type Finding,
-  metricsOf,
-  observedIn,
-  statementsOf,
-  worstFirst,
-} from '../../core/finding.ts'
-import type { Gap } from '../../core/gap.ts'
-import { unique } from '../../core/lists.ts'
-import { say, spell } from '../../core/phrase.ts'
-import { shorten } from '../../core/text.ts'
-import type { Report, SentProblem } from '../wire/answer.ts'
-import type { Snapshot } from '../wire/look.ts'
+import { type About, type Action, type FindingOf, observedIn, parseEndpoint, unique } from '@lvs/checks/core'
+import { syncDaemonGap } from '@lvs/checks/helpers'
+import { shareRules } from '@lvs/checks/rules'
+import { notAsked } from '@lvs/checks/shared'
+import { type Gap, metricsOf, say, spell, spellHint, statementsOf, worstFirst } from '@lvs/plugin'
+import { shorten } from '@lvs/plugin/text'
+import type { Finding } from '#rules/findings.ts'
+import type { Report, SentProblem } from '#wire/answer.ts'
+import type { Snapshot } from '#wire/look.ts'
 
 const mostProblems = 50
 const mostMentions = 200
 const longestText = 1_000
 
 /** The part of a result that matters for the whole cluster. */
-export function summarize(finding: Finding): Omit<Report, 'host' | 'check' | 'target'> {
+export function summarize(result: FindingOf): Omit<Report, 'host' | 'check' | 'target'> {
+  // Each check reports only the rules of its table.
+  const finding = result as Finding
   const statements: Finding[] = statementsOf(finding)
   const problems = worstFirst(statements.filter(({ state }) => state !== 'OK'))
   const excused = statements.find(({ rule, state }) => rule === 'firewall-unreadable' && state === 'OK')

@@ -1,10 +1,9 @@
 /** At each reload, a vmac joins the group of VRRP again. keepalived adds a rule that stops these reports of IGMP, but only at its start. */
 
-import type { LocalFacts } from '../../checks/lvs-director/facts.ts'
-import { betweenDirectors, out } from '../../checks/lvs-director/packet-filter/packets-to-follow.ts'
-import { familyOf } from '../../core/address.ts'
-import { namesOf } from '../../core/lists.ts'
-import { mayStop } from '../../parsers/firewall/follow.ts'
+import { familyOf, namesOf } from '@lvs/checks/core'
+import type { LocalDirectorFacts as LocalFacts } from '@lvs/checks/facts'
+import { betweenDirectors, out } from '@lvs/checks/helpers'
+import { mayStop } from '@lvs/checks/parsers'
 
 const report = {
   ...betweenDirectors,

@@ -1,6 +1,6 @@
-import type { Inquiry } from '../model/group/suspects/suspects.ts'
-import type { Service } from '../model/parts.ts'
-import type { Standing } from '../wire/answer.ts'
+import type { Inquiry } from '#model/group/suspects/suspects.ts'
+import type { Service } from '#model/parts.ts'
+import type { Standing } from '#wire/answer.ts'
 import type { StayReason } from './stay/reason.ts'
 
 /** Details explain a fault further. They change no verdict. */

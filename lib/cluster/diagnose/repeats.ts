@@ -1,11 +1,10 @@
 /** Tells the concerns that only repeat a fault from the weaknesses that would remain after its repair. */
 
-import { isNamed } from '../../checks/dependencies.ts'
-import type { Part } from '../../core/part.ts'
-import type { Concern, Problem } from '../model/problem.ts'
-import { covers } from '../predict/broken.ts'
-import type { ReasonId } from '../rules/concerns.ts'
-import { findLinks, hasTrait, isMistakeInFile } from '../rules/rule-index.ts'
+import { isNamed, type Part } from '@lvs/checks/rules'
+import type { Concern, Problem } from '#model/problem.ts'
+import { covers } from '#predict/broken.ts'
+import type { ReasonId } from '#rules/concerns.ts'
+import { findLinks, hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
 
 const subjects = ['vips', 'services', 'websites', 'trackers'] as const
 

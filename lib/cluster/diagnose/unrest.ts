@@ -1,13 +1,12 @@
 /** The instances whose roles are broken or changing. */
 
-import { groupAlike } from '../../core/group-alike.ts'
-import { findPriority } from '../../simulation/vrrp/priority.ts'
-import { isSameTracker, listWatches } from '../../simulation/vrrp/trackers.ts'
-import type { Cluster } from '../model/cluster.ts'
-import { findRole } from '../model/hosts.ts'
-import { contradictsRoles } from '../predict/doubts.ts'
-import { listVipAddresses } from '../predict/moves.ts'
-import { hasKeepalived } from '../predict/other-servers.ts'
+import { groupAlike } from '@lvs/checks/core'
+import { findPriority, isSameTracker, listWatches } from '@lvs/checks/simulation'
+import type { Cluster } from '#model/cluster.ts'
+import { findRole } from '#model/hosts.ts'
+import { contradictsRoles } from '#predict/doubts.ts'
+import { listVipAddresses } from '#predict/moves.ts'
+import { hasKeepalived } from '#predict/other-servers.ts'
 
 /** The VIPs whose failover is not predicted: the result would only repeat a fault, or would be over in a moment. */
 export interface Unrest {

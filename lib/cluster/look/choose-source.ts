@@ -1,10 +1,13 @@
-import { matchInstances } from '../../checks/keepalived-config/pair/gather/match.ts'
-import type { DescribedModel, DescribedVirtualServer } from '../../parsers/keepalived/configuration.ts'
-import { isOwnServer } from '../../parsers/keepalived/own-servers.ts'
-import { findTwinMarks } from '../../parsers/keepalived/twin-marks.ts'
-import type { Outcome } from '../../probe/outcome.ts'
-import { type DirectorSource, vipsOf } from '../site/file/directors.ts'
-import type { Description } from '../wire/description/description.ts'
+import { matchInstances } from '@lvs/checks/helpers'
+import {
+  type DescribedModel,
+  type DescribedVirtualServer,
+  findTwinMarks,
+  isOwnServer,
+} from '@lvs/checks/parsers'
+import type { Outcome } from '@lvs/checks/probe'
+import { type DirectorSource, vipsOf } from '#site/file/directors.ts'
+import type { Description } from '#wire/description/description.ts'
 
 /** All that may tell what a director has. */
 export interface SourceClues {

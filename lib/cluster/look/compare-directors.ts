@@ -1,23 +1,26 @@
-import { fitToDirectors } from '../../checks/fit-hints.ts'
-import { listLimit } from '../../checks/keepalived-config/file/gather/about.ts'
-import { toFinding } from '../../checks/keepalived-config/file/judge.ts'
-import { compareModels } from '../../checks/keepalived-config/pair/gather/compare.ts'
-import type { Difference } from '../../checks/keepalived-config/pair/gather/difference.ts'
-import { joinDifferences } from '../../checks/keepalived-config/pair/judge.ts'
-import { stateOf } from '../../checks/keepalived-config/rules.ts'
-import { daemon, elsewhere, fix, type Hint } from '../../core/action.ts'
-import { type About, aboutAll, type Finding, group, state } from '../../core/finding.ts'
-import { namesOf, orderBy } from '../../core/lists.ts'
-import { spell } from '../../core/phrase.ts'
-import { formatService } from '../../core/service.ts'
-import { severity } from '../../core/state.ts'
-import type {
-  DescribedInstance,
-  DescribedModel,
-  DescribedVirtualServer,
-} from '../../parsers/keepalived/configuration.ts'
-import { servicesOf } from '../../parsers/keepalived/services.ts'
-import { type Director, vipsOf } from '../site/file/directors.ts'
+import {
+  type About,
+  aboutAll,
+  daemon,
+  elsewhere,
+  fix,
+  formatService,
+  type Hint,
+  namesOf,
+  orderBy,
+} from '@lvs/checks/core'
+import { compareModels, type Difference, joinDifferences, listLimit, toFinding } from '@lvs/checks/helpers'
+import {
+  type DescribedInstance,
+  type DescribedModel,
+  type DescribedVirtualServer,
+  servicesOf,
+} from '@lvs/checks/parsers'
+import { type Finding as CheckFinding, stateOf } from '@lvs/checks/rules'
+import { fitToDirectors } from '@lvs/checks/shared'
+import { group, severity, spell, state } from '@lvs/plugin'
+import type { Finding } from '#rules/findings.ts'
+import { type Director, vipsOf } from '#site/file/directors.ts'
 
 type ComparedDirector = Pick<Director, 'name' | 'model' | 'next' | 'description'>
 
@@ -110,7 +113,7 @@ function reportDifference(
   { rule, text, values, mark, related = [], affected }: Difference,
   hint: Hint,
   findBlock: FindBlock,
-): Finding {
+): CheckFinding {
   const marks = affected ?? [mark ?? [], related.map(each => each.mark)].flat()
   const host = findBlock(mark)?.host
   const about = aboutAll(marks.map(each => findBlock(each)?.findAbout()))

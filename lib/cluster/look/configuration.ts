@@ -1,22 +1,21 @@
 import { resolve } from 'node:path'
-import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
-import { override } from '../../core/finding.ts'
-import { namesOf, unique } from '../../core/lists.ts'
-import { summarize } from '../agent/summarize.ts'
+import { formatEndpoint, namesOf, parseEndpoint, unique } from '@lvs/checks/core'
+import { override } from '@lvs/plugin/runner'
+import { summarize } from '#agent/summarize.ts'
 import {
   type Director,
   type DirectorSource,
   hasOnlyCopies,
   listVirtualServices,
-} from '../site/file/directors.ts'
-import { findOutdated } from '../site/file/read-copy.ts'
-import { formatSiteKey } from '../site/file/service-key.ts'
-import type { Site } from '../site/file/site.ts'
-import { listStates } from '../site/file/site-options.ts'
-import { listBoundPorts } from '../site/plan/local-calls.ts'
-import type { Plan } from '../site/plan/plan.ts'
-import type { Report } from '../wire/answer.ts'
-import type { Lapse } from '../wire/lapse.ts'
+} from '#site/file/directors.ts'
+import { findOutdated } from '#site/file/read-copy.ts'
+import { formatSiteKey } from '#site/file/service-key.ts'
+import type { Site } from '#site/file/site.ts'
+import { listStates } from '#site/file/site-options.ts'
+import { listBoundPorts } from '#site/plan/local-calls.ts'
+import type { Plan } from '#site/plan/plan.ts'
+import type { Report } from '#wire/answer.ts'
+import type { Lapse } from '#wire/lapse.ts'
 import type { AskedCluster, Asking } from './agents.ts'
 import { compareDirectors } from './compare-directors.ts'
 

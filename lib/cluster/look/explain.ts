@@ -1,18 +1,24 @@
 /** Why NRPE or ssh has no answer of an agent, and what to do about it. */
 
-import { type Action, elsewhere, fix, type Hint, look, orElse } from '../../core/action.ts'
-import { namesOf } from '../../core/lists.ts'
-import { quoteWord, quoteWords } from '../../core/shell-word.ts'
-import { sshService } from '../../core/ssh-call.ts'
-import { type Family, writeFor } from '../../core/systems.ts'
-import { quote, shorten } from '../../core/text.ts'
-import { admitMessage } from '../../parsers/foreign/admit.ts'
-import { type Failure, failure } from '../../probe/outcome.ts'
-import { overload } from '../../probe/overload.ts'
-import type { CommandResult } from '../../probe/programs/command.ts'
-import { emptySite, type Site } from '../site/file/site.ts'
-import { findSshPort, findSshUser, setupKey } from '../site/file/ssh-login.ts'
-import { lastLine } from '../wire/envelope.ts'
+import {
+  type Action,
+  elsewhere,
+  type Family,
+  fix,
+  type Hint,
+  look,
+  namesOf,
+  orElse,
+  sshService,
+  writeFor,
+} from '@lvs/checks/core'
+import { admitMessage } from '@lvs/checks/parsers'
+import { type CommandResult, type Failure, failure } from '@lvs/checks/probe'
+import { overload } from '@lvs/plugin/runner'
+import { quote, quoteWord, quoteWords, shorten } from '@lvs/plugin/text'
+import { emptySite, type Site } from '#site/file/site.ts'
+import { findSshPort, findSshUser, setupKey } from '#site/file/ssh-login.ts'
+import { lastLine } from '#wire/envelope.ts'
 import { type Jump, locateFailure } from './jump-host.ts'
 import { isDropped, type Login } from './ssh.ts'
 

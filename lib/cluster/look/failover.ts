@@ -1,13 +1,13 @@
 /** A failover during a run makes some of its results old. They need a second look. */
 
-import type { Readiness } from '../../checks/lvs-realserver/on-director/readiness.ts'
-import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
-import type { Deadline } from '../../probe/deadline.ts'
-import { pause } from '../../probe/pause.ts'
-import { secondsLeft } from '../agent/run-check.ts'
-import type { Report, View } from '../wire/answer.ts'
-import { isUnsettled } from '../wire/floating.ts'
-import type { Layout } from '../wire/layout.ts'
+import { formatEndpoint, parseEndpoint } from '@lvs/checks/core'
+import type { Readiness } from '@lvs/checks/helpers'
+import { pause } from '@lvs/checks/probe'
+import type { Deadline } from '@lvs/plugin'
+import { secondsLeft } from '#agent/run-check.ts'
+import type { Report, View } from '#wire/answer.ts'
+import { isUnsettled } from '#wire/floating.ts'
+import type { Layout } from '#wire/layout.ts'
 import type { Heard } from './agents.ts'
 
 /** Takes a second look at those results that pass the test. */

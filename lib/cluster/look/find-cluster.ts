@@ -1,7 +1,6 @@
-import { failure } from '../../probe/outcome.ts'
-import type { Probes } from '../../probe/probes.ts'
-import type { Context } from '../agent/run-check.ts'
-import { readCluster } from '../site/file/read-cluster.ts'
+import { failure, type Probes } from '@lvs/checks/probe'
+import type { Context } from '#agent/run-check.ts'
+import { readCluster } from '#site/file/read-cluster.ts'
 import { type FoundCluster, Survey, type Surveying } from './survey.ts'
 
 interface Manner {

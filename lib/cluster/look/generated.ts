@@ -1,11 +1,10 @@
 import { resolve } from 'node:path'
-import { quoteWords } from '../../core/shell-word.ts'
-import { openStored } from '../../probe/files/stored-file.ts'
-import type { Probes } from '../../probe/probes.ts'
-import { compareGenerated } from '../site/options/monitored.ts'
-import type { ClusterOptions } from '../site/options/options.ts'
-import type { Lapse } from '../wire/lapse.ts'
-import type { Snapshot } from '../wire/look.ts'
+import { openStored, type Probes } from '@lvs/checks/probe'
+import { quoteWords } from '@lvs/plugin/text'
+import { compareGenerated } from '#site/options/monitored.ts'
+import type { ClusterOptions } from '#site/options/options.ts'
+import type { Lapse } from '#wire/lapse.ts'
+import type { Snapshot } from '#wire/look.ts'
 import { nameInCache } from './last-known.ts'
 
 /** Compares a look with the generated files of the service that reads it. */

@@ -1,11 +1,11 @@
 /** Lets a director run a health check that it has not loaded yet. */
 
+import { formatEndpoint } from '@lvs/checks/core'
+import { shorten } from '@lvs/plugin/text'
 import * as z from 'zod'
-import { formatEndpoint } from '../../core/endpoint.ts'
-import { shorten } from '../../core/text.ts'
-import { hideInChecker, type KnownChecker, makeEdition } from '../../parsers/keepalived/without-secrets.ts'
-import { readEnvelope } from '../wire/envelope.ts'
-import type { NamedHost } from '../wire/layout.ts'
+import { hideInChecker, type KnownChecker, makeEdition } from '#parsers/keepalived/without-secrets.ts'
+import { readEnvelope } from '#wire/envelope.ts'
+import type { NamedHost } from '#wire/layout.ts'
 import { callAgent, type Reaching } from './transport.ts'
 
 type HealthResult = { readonly isFromDirector: true } & (

@@ -1,8 +1,8 @@
-import { quoteWords } from '../../core/shell-word.ts'
-import { parseTypedHost } from '../../core/typed-host.ts'
-import type { Deadline } from '../../probe/deadline.ts'
-import type { Probes } from '../../probe/probes.ts'
-import type { Site } from '../site/file/site.ts'
+import { parseTypedHost } from '@lvs/checks/core'
+import type { Probes } from '@lvs/checks/probe'
+import type { Deadline } from '@lvs/plugin'
+import { quoteWords } from '@lvs/plugin/text'
+import type { Site } from '#site/file/site.ts'
 
 /** One host of ProxyJump. */
 export interface Jump {

@@ -1,15 +1,15 @@
 import { resolve } from 'node:path'
-import { checksum } from '../../core/checksum.ts'
+import { checksum } from '@lvs/checks/core'
 import {
+  type FileKind,
   type KindWith,
   nameFile,
   openStored,
   type Parser,
   type StoredFile,
   type Storing,
-} from '../../probe/files/stored-file.ts'
-import type { FileKind } from '../../probe/files/stored-files.ts'
-import type { DirectorsOptions } from '../site/options/directors-options.ts'
+} from '@lvs/checks/probe'
+import type { DirectorsOptions } from '#site/options/directors-options.ts'
 
 export type ClusterKey = Pick<DirectorsOptions, 'site' | 'ssh-option'>
 

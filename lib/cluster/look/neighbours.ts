@@ -1,12 +1,10 @@
 /** If a VIP fails, the neighbour table of this host shows to which director its packets go. */
 
-import { isPermanent, type Neighbour } from '../../parsers/host/neighbour.ts'
-import { waitUntilIdle } from '../../probe/concurrency.ts'
-import { readNeighbours } from '../../probe/host/neighbours.ts'
-import { waitAtMost } from '../../probe/pause.ts'
-import type { View } from '../wire/answer.ts'
-import type { Layout } from '../wire/layout.ts'
-import type { VipNeighbour } from '../wire/look.ts'
+import { isPermanent, type Neighbour } from '@lvs/checks/parsers'
+import { readNeighbours, waitAtMost, waitUntilIdle } from '@lvs/checks/probe'
+import type { View } from '#wire/answer.ts'
+import type { Layout } from '#wire/layout.ts'
+import type { VipNeighbour } from '#wire/look.ts'
 import type { Asking, Heard } from './agents.ts'
 
 /** Milliseconds for the checks of the VIPs, and then for the directors. The kernel doubts an entry after 5 s without an answer. */

@@ -1,14 +1,14 @@
 /** Asks the agent of a host whether it is ready for services that it does not have yet. */
 
-import type { CheckedVip } from '../../core/observed.ts'
-import { withinSeconds } from '../../probe/deadline.ts'
-import { failure, type Outcome, success } from '../../probe/outcome.ts'
-import { secondsLeft } from '../agent/run-check.ts'
-import { agentCommands, agentWords } from '../site/options/agent-commands.ts'
-import { type Call, dropSwitchedOff, valuesOf, wordsOf } from '../site/options/call.ts'
-import { withFirewall } from '../site/plan/firewall.ts'
-import type { View } from '../wire/answer.ts'
-import { readAnswer } from '../wire/read-answer.ts'
+import type { CheckedVip } from '@lvs/checks/facts'
+import { failure, type Outcome, success } from '@lvs/checks/probe'
+import { withinSeconds } from '@lvs/plugin'
+import { secondsLeft } from '#agent/run-check.ts'
+import { agentCommands, agentWords } from '#site/options/agent-commands.ts'
+import { type Call, dropSwitchedOff, valuesOf, wordsOf } from '#site/options/call.ts'
+import { withFirewall } from '#site/plan/firewall.ts'
+import type { View } from '#wire/answer.ts'
+import { readAnswer } from '#wire/read-answer.ts'
 import { type Asking, askPort } from './agents.ts'
 import { callAgent, type Remote } from './transport.ts'
 

@@ -1,8 +1,8 @@
-import { unique } from '../../core/lists.ts'
-import { withoutSecrets } from '../../parsers/keepalived/without-secrets.ts'
-import { type Director, vipsOf } from '../site/file/directors.ts'
-import { listLocalPorts } from '../site/plan/listeners.ts'
-import type { Origin, Source } from '../wire/look.ts'
+import { unique } from '@lvs/checks/core'
+import { withoutSecrets } from '#parsers/keepalived/without-secrets.ts'
+import { type Director, vipsOf } from '#site/file/directors.ts'
+import { listLocalPorts } from '#site/plan/listeners.ts'
+import type { Origin, Source } from '#wire/look.ts'
 
 /** Where the knowledge about each director comes from. */
 export function listOrigins(directors: readonly Director[]): Origin[] {

@@ -1,17 +1,19 @@
 /** If nothing answers, the router of the monitoring host shows on which side the fault is. */
-import { look } from '../../core/action.ts'
-import { familyOf } from '../../core/address.ts'
-import { quoteWord } from '../../core/shell-word.ts'
-import { isRunning } from '../../parsers/host/interface.ts'
-import { isUnanswered } from '../../parsers/host/neighbour.ts'
-import { askWhoAnswers } from '../../probe/host/first-hop.ts'
-import { matchRoute, readDefaultRoutes, readInterfaces } from '../../probe/host/iproute.ts'
-import { readNeighbours } from '../../probe/host/neighbours.ts'
-import { type Context, type Gathered, secondsLeft } from '../agent/run-check.ts'
-import { describeFailure } from '../agent/summarize.ts'
-import { hasTrait } from '../rules/rule-index.ts'
-import type { Report } from '../wire/answer.ts'
-import type { Snapshot } from '../wire/look.ts'
+import { familyOf, look } from '@lvs/checks/core'
+import { isRunning, isUnanswered } from '@lvs/checks/parsers'
+import {
+  askWhoAnswers,
+  matchRoute,
+  readDefaultRoutes,
+  readInterfaces,
+  readNeighbours,
+} from '@lvs/checks/probe'
+import { quoteWord } from '@lvs/plugin/text'
+import { type Context, type Gathered, secondsLeft } from '#agent/run-check.ts'
+import { describeFailure } from '#agent/summarize.ts'
+import { hasTrait } from '#rules/rule-index.ts'
+import type { Report } from '#wire/answer.ts'
+import type { Snapshot } from '#wire/look.ts'
 
 /** The kernel needs up to 8 s to give up an old neighbour entry. */
 const mostPings: number = 10

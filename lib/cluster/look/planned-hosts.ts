@@ -1,13 +1,11 @@
-import { parseEndpoint } from '../../core/endpoint.ts'
-import { namesOf, unique } from '../../core/lists.ts'
-import { advise } from '../../core/nearest.ts'
-import { quote } from '../../core/text.ts'
-import { describeFailure } from '../agent/summarize.ts'
-import type { ClusterOptions } from '../site/options/options.ts'
-import type { NamedHost } from '../wire/layout.ts'
-import type { Snapshot } from '../wire/look.ts'
-import { listPrograms } from '../wire/older-trees.ts'
-import type { SentProgram } from '../wire/program.ts'
+import { namesOf, parseEndpoint, unique } from '@lvs/checks/core'
+import { advise, quote } from '@lvs/plugin/text'
+import { describeFailure } from '#agent/summarize.ts'
+import type { ClusterOptions } from '#site/options/options.ts'
+import type { NamedHost } from '#wire/layout.ts'
+import type { Snapshot } from '#wire/look.ts'
+import { listPrograms } from '#wire/older-trees.ts'
+import type { SentProgram } from '#wire/program.ts'
 
 /**
  * Finds the hosts of --planned and --downtimes in the cluster. Only a name that a person has typed must be known: a

@@ -1,18 +1,14 @@
 /** Joins what the databases, their leaders and Patroni show about each replica. It asks nobody. */
 
-import { isPaused, type Pool, type Server, splitAddress } from '../../balancers/tree.ts'
-import { parseAddress } from '../../core/address.ts'
-import { formatEndpoint } from '../../core/endpoint.ts'
-import { groupAlike } from '../../core/group-alike.ts'
-import { namesOf } from '../../core/lists.ts'
-import type { DatabaseResult } from '../../core/observed.ts'
-import type { Replication } from '../../core/replication.ts'
-import { AddressIndex } from '../site/plan/address-index.ts'
-import type { Snapshot } from '../wire/look.ts'
-import { listPools, listPrograms } from '../wire/older-trees.ts'
-import type { Replica } from '../wire/replication.ts'
-import { identifyReplica, isCurrent, isWaitingReplica } from '../wire/sighting-times.ts'
-import type { Sightings } from '../wire/sightings.ts'
+import { isPaused, type Pool, type Server, splitAddress } from '@lvs/checks/balancers'
+import { formatEndpoint, groupAlike, namesOf, parseAddress, type Replication } from '@lvs/checks/core'
+import type { DatabaseResult } from '@lvs/checks/facts'
+import { AddressIndex } from '#site/plan/address-index.ts'
+import type { Snapshot } from '#wire/look.ts'
+import { listPools, listPrograms } from '#wire/older-trees.ts'
+import type { Replica } from '#wire/replication.ts'
+import { identifyReplica, isCurrent, isWaitingReplica } from '#wire/sighting-times.ts'
+import type { Sightings } from '#wire/sightings.ts'
 
 type Seen = Pick<Snapshot, 'layout' | 'reports' | 'views' | 'direct'>
 type Named = Omit<Replica, 'service' | 'protocol'>

@@ -3,11 +3,10 @@
  * nothing young enough asks for itself. So a run that hangs or is killed only costs logins.
  */
 
-import type { Deadline } from '../../probe/deadline.ts'
-import { openStored } from '../../probe/files/stored-file.ts'
-import type { Probes } from '../../probe/probes.ts'
-import { version } from '../../runtime/version.ts'
-import type { Sharing } from '../site/options/sharing.ts'
+import { openStored, type Probes } from '@lvs/checks/probe'
+import { version } from '@lvs/checks/runtime'
+import type { Deadline } from '@lvs/plugin'
+import type { Sharing } from '#site/options/sharing.ts'
 import { type ClusterKey, identifyCluster, nameInCache } from './last-known.ts'
 
 /** A moment by two clocks. The uptime never jumps, but it stands still in a paused virtual machine. */

@@ -1,15 +1,14 @@
 /** Loads the sightings of earlier runs. After an upgrade, they come from the four files of 0.12.0. */
 
+import { checksum } from '@lvs/checks/core'
+import { findOwnId, type StoredFile, type Storing } from '@lvs/checks/probe'
 import * as z from 'zod'
-import { checksum } from '../../core/checksum.ts'
-import { findOwnId } from '../../probe/files/store.ts'
-import type { StoredFile, Storing } from '../../probe/files/stored-file.ts'
-import { type ClusterOptions, isService, type StatusOptions } from '../site/options/options.ts'
-import { flag, name, time } from '../wire/fields.ts'
-import type { Snapshot } from '../wire/look.ts'
-import { readOnsets, readOutage } from '../wire/older-sightings.ts'
-import { goodLookSchema, onsetsSchema } from '../wire/settings/schema.ts'
-import { type Sighting, type Sightings, sightingSchema, sightingsSchema } from '../wire/sightings.ts'
+import { type ClusterOptions, isService, type StatusOptions } from '#site/options/options.ts'
+import { flag, name, time } from '#wire/fields.ts'
+import type { Snapshot } from '#wire/look.ts'
+import { readOnsets, readOutage } from '#wire/older-sightings.ts'
+import { goodLookSchema, onsetsSchema } from '#wire/settings/schema.ts'
+import { type Sighting, type Sightings, sightingSchema, sightingsSchema } from '#wire/sightings.ts'
 import { type ClusterKey, openOfCluster } from './last-known.ts'
 
 type Layout = Snapshot['layout']

@@ -4,15 +4,17 @@ import {
   keyOfServer,
   listByServer,
   recallTraffic,
+  roundSeconds,
   type ServerTraffic,
-} from '../../balancers/traffic/memory.ts'
-import { roundSeconds, type Stretch, slowMs } from '../../balancers/traffic/traffic.ts'
-import { formatEndpoint } from '../../core/endpoint.ts'
-import type { DirectResult } from '../../core/observed.ts'
-import { secondsLeft } from '../agent/run-check.ts'
-import type { AddressIndex } from '../site/plan/address-index.ts'
-import type { Report } from '../wire/answer.ts'
-import type { Layout } from '../wire/layout.ts'
+  type Stretch,
+  slowMs,
+} from '@lvs/checks/balancers'
+import { formatEndpoint } from '@lvs/checks/core'
+import type { DirectResult } from '@lvs/checks/facts'
+import { secondsLeft } from '#agent/run-check.ts'
+import type { AddressIndex } from '#site/plan/address-index.ts'
+import type { Report } from '#wire/answer.ts'
+import type { Layout } from '#wire/layout.ts'
 import type { Asking, Heard } from './agents.ts'
 import { nameInCache } from './last-known.ts'
 import type { Task } from './plan-tasks.ts'

@@ -1,10 +1,10 @@
 /** A node that takes a service over continues the sightings of that service, because its own may be old or missing. */
 
-import type { ClusterOptions } from '../site/options/options.ts'
-import { hasTakenOver } from '../wire/handover.ts'
-import { unpackHandover } from '../wire/handover-content.ts'
-import { identifySighting } from '../wire/sighting-times.ts'
-import type { Sighting } from '../wire/sightings.ts'
+import type { ClusterOptions } from '#site/options/options.ts'
+import { hasTakenOver } from '#wire/handover.ts'
+import { unpackHandover } from '#wire/handover-content.ts'
+import { identifySighting } from '#wire/sighting-times.ts'
+import type { Sighting } from '#wire/sightings.ts'
 import type { Earlier } from './sightings.ts'
 
 export function takeOver(earlier: Earlier, options: ClusterOptions, now: number): Earlier {

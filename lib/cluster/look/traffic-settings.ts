@@ -1,14 +1,14 @@
 /** Finds the websites and services for the keys `traffic` of the site file. Only the agents know the names of websites. */
 
-import { matchesName } from '../../balancers/tree.ts'
-import { namesOf, unique, uniqueBy } from '../../core/lists.ts'
-import { advise } from '../../core/nearest.ts'
-import { toSiteKey } from '../site/file/service-key.ts'
-import type { Site } from '../site/file/site.ts'
-import { isGiven, type SiteTraffic } from '../site/file/site-traffic.ts'
-import type { Snapshot } from '../wire/look.ts'
-import { listPrograms } from '../wire/older-trees.ts'
-import type { TrafficSetting } from '../wire/traffic.ts'
+import { matchesName } from '@lvs/checks/balancers'
+import { namesOf, unique, uniqueBy } from '@lvs/checks/core'
+import { advise } from '@lvs/plugin/text'
+import { toSiteKey } from '#site/file/service-key.ts'
+import type { Site } from '#site/file/site.ts'
+import { isGiven, type SiteTraffic } from '#site/file/site-traffic.ts'
+import type { Snapshot } from '#wire/look.ts'
+import { listPrograms } from '#wire/older-trees.ts'
+import type { TrafficSetting } from '#wire/traffic.ts'
 
 export interface PlacedSettings {
   readonly settings: TrafficSetting[] | undefined

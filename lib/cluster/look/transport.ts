@@ -1,18 +1,21 @@
-import { elsewhere, fix, type Hint } from '../../core/action.ts'
-import { formatSize, outputLimits } from '../../core/limits.ts'
-import { unique } from '../../core/lists.ts'
-import { type Family, listSystems } from '../../core/systems.ts'
-import { openStored } from '../../probe/files/stored-file.ts'
-import { installCommand } from '../../probe/host/install-command.ts'
-import { type Failure, failure, type Outcome, success } from '../../probe/outcome.ts'
-import type { CommandResult } from '../../probe/programs/command.ts'
-import { chosenFamily } from '../../runtime/cli/common.ts'
-import { type Context, secondsLeft } from '../agent/run-check.ts'
-import { suggestSiteFile } from '../site/file/read-cluster.ts'
-import type { Site } from '../site/file/site.ts'
-import { narrowToHost } from '../site/file/ssh-login.ts'
-import type { DirectorsOptions } from '../site/options/directors-options.ts'
-import { systemOf } from '../site/plan/agent-system.ts'
+import { elsewhere, type Family, fix, type Hint, listSystems, outputLimits, unique } from '@lvs/checks/core'
+import {
+  type CommandResult,
+  type Failure,
+  failure,
+  installCommand,
+  type Outcome,
+  openStored,
+  success,
+} from '@lvs/checks/probe'
+import { chosenFamily } from '@lvs/plugin'
+import { formatSize } from '@lvs/plugin/text'
+import { type Context, secondsLeft } from '#agent/run-check.ts'
+import { suggestSiteFile } from '#site/file/read-cluster.ts'
+import type { Site } from '#site/file/site.ts'
+import { narrowToHost } from '#site/file/ssh-login.ts'
+import type { DirectorsOptions } from '#site/options/directors-options.ts'
+import { systemOf } from '#site/plan/agent-system.ts'
 import { describeSilence, explainNrpe, explainSsh, unresolved } from './explain.ts'
 import { type ClusterKey, makeKey } from './last-known.ts'
 import { chooseLogin, logIn, writeRemoteCommand } from './ssh.ts'
@@ -169,7 +172,7 @@ async function callBySsh<Answer>(
 async function explainLimit({ stdout }: CommandResult): Promise<Failure | undefined> {
   if (!stdout.includes('{"')) return undefined
   // Not imported: a relayed check needs no schema.
-  return (await import('../wire/read-answer.ts')).findExceededLimit(stdout)
+  return (await import('#wire/read-answer.ts')).findExceededLimit(stdout)
 }
 
 function listPluginFolders({ nrpe }: Site): string[] {

@@ -1,9 +1,6 @@
-import { spellHint } from '../../core/action.ts'
-import type { Gap } from '../../core/gap.ts'
-import { storeGap } from '../../core/gap.ts'
-import type { Failure, Outcome } from '../../probe/outcome.ts'
-import type { Probes } from '../../probe/probes.ts'
-import type { Snapshot } from '../wire/look.ts'
+import type { Failure, Outcome, Probes } from '@lvs/checks/probe'
+import { type Gap, spellHint, storeGap } from '@lvs/plugin'
+import type { Snapshot } from '#wire/look.ts'
 
 /**
  * Takes a look, and adds the first failure of the store. Only a refused write alarms, because the next write replaces a damaged file.

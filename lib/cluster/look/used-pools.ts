@@ -1,12 +1,12 @@
 /** A reload clears the counters of a proxy, and nginx has none. So the monitoring host remembers which pools it has seen in use. */
 
-import { showsUse } from '../../balancers/tree.ts'
-import type { Probes } from '../../probe/probes.ts'
-import type { ClusterOptions } from '../site/options/options.ts'
-import { names } from '../wire/fields.ts'
-import { unpackHandover } from '../wire/handover-content.ts'
-import type { Snapshot } from '../wire/look.ts'
-import { listPools } from '../wire/older-trees.ts'
+import { showsUse } from '@lvs/checks/balancers'
+import type { Probes } from '@lvs/checks/probe'
+import type { ClusterOptions } from '#site/options/options.ts'
+import { names } from '#wire/fields.ts'
+import { unpackHandover } from '#wire/handover-content.ts'
+import type { Snapshot } from '#wire/look.ts'
+import { listPools } from '#wire/older-trees.ts'
 import { openOfCluster } from './last-known.ts'
 
 /** Returns the pools that earlier runs have seen in use, and adds those of this one for the next. */

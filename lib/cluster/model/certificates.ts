@@ -1,11 +1,11 @@
-import { groupAlike } from '../../core/group-alike.ts'
-import type { State } from '../../core/state.ts'
-import { AddressIndex } from '../site/plan/address-index.ts'
-import type { Report } from '../wire/answer.ts'
-import type { Certificate, Chain } from '../wire/certificate.ts'
-import type { VirtualService } from '../wire/layout.ts'
-import type { DirectAnswer, Snapshot } from '../wire/look.ts'
-import { findLimits, isExpiring } from '../wire/website-answers.ts'
+import { groupAlike } from '@lvs/checks/core'
+import type { State } from '@lvs/plugin'
+import { AddressIndex } from '#site/plan/address-index.ts'
+import type { Report } from '#wire/answer.ts'
+import type { Certificate, Chain } from '#wire/certificate.ts'
+import type { VirtualService } from '#wire/layout.ts'
+import type { DirectAnswer, Snapshot } from '#wire/look.ts'
+import { findLimits, isExpiring } from '#wire/website-answers.ts'
 
 /** So long, a certificate that cannot be seen still counts. An outage must not end its alarm, but somebody may renew it unseen. */
 export const rememberedDays: number = 3

@@ -1,5 +1,5 @@
-import { contains, type Span, spanOf } from '../../parsers/firewall/span.ts'
-import type { Instance, SentProblem, View } from '../wire/answer.ts'
+import { contains, type Span, spanOf } from '@lvs/checks/parsers'
+import type { Instance, SentProblem, View } from '#wire/answer.ts'
 
 /** A packet filter may drop multicast adverts only from some senders. Returns its problems if another director is one of them. */
 export function listDrops(

@@ -1,10 +1,10 @@
-import type { OwnProgram } from '../../balancers/program.ts'
-import { namesOf } from '../../core/lists.ts'
-import { type FailingTracker, joinObserved, type Observed } from '../../core/observed.ts'
-import { undescribed } from '../site/file/directors.ts'
-import type { Instance, Report, View } from '../wire/answer.ts'
-import type { NamedHost } from '../wire/layout.ts'
-import type { Snapshot, Source } from '../wire/look.ts'
+import type { OwnProgram } from '@lvs/checks/balancers'
+import { namesOf } from '@lvs/checks/core'
+import { type FailingTracker, joinObserved, type Observed } from '@lvs/checks/facts'
+import { undescribed } from '#site/file/directors.ts'
+import type { Instance, Report, View } from '#wire/answer.ts'
+import type { NamedHost } from '#wire/layout.ts'
+import type { Snapshot, Source } from '#wire/look.ts'
 import { listDrops } from './filtered-adverts.ts'
 import {
   type Director,

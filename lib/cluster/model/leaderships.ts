@@ -1,10 +1,10 @@
 /** A VIP may follow the leader of a database: a tracked script then passes on that director, and fails on each follower on purpose. */
 
-import { namesOf, unique } from '../../core/lists.ts'
-import type { DescribedInstance, DescribedModel } from '../../parsers/keepalived/configuration.ts'
-import type { Tracked } from '../../simulation/situation.ts'
-import type { Instance } from '../wire/answer.ts'
-import type { Snapshot } from '../wire/look.ts'
+import { namesOf, unique } from '@lvs/checks/core'
+import type { DescribedInstance, DescribedModel } from '@lvs/checks/parsers'
+import type { Tracked } from '@lvs/checks/simulation'
+import type { Instance } from '#wire/answer.ts'
+import type { Snapshot } from '#wire/look.ts'
 import { listInstanceVips } from './filtered-adverts.ts'
 import type { Director, LeaderCandidate, Leadership } from './parts.ts'
 

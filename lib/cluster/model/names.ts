@@ -1,10 +1,10 @@
 /** How the sentence of a problem names the parts of a cluster. */
 
-import { tidy } from '../../core/fold.ts'
-import { type Placeholder, partsOf, spell } from '../../core/phrase.ts'
-import { shortenKey } from '../../core/service.ts'
-import { keyForClients } from '../site/plan/address-index.ts'
-import type { VirtualService } from '../wire/layout.ts'
+import { partsOf, shortenKey } from '@lvs/checks/core'
+import { type Placeholder, spell } from '@lvs/plugin'
+import { tidy } from '@lvs/plugin/runner'
+import { keyForClients } from '#site/plan/address-index.ts'
+import type { VirtualService } from '#wire/layout.ts'
 import type { Parts } from './parts.ts'
 import type { Problem } from './problem.ts'
 

@@ -1,25 +1,22 @@
 /** The parts of a cluster, each with what is configured and what was observed. */
 
-import type { Balancer } from '../../balancers/balancer.ts'
-import type { OwnProgram } from '../../balancers/program.ts'
-import type { Tree } from '../../balancers/tree.ts'
-import type { DirectResult, FailingTracker } from '../../core/observed.ts'
-import type { KnownValues } from '../../core/values.ts'
-import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
-import type { Kernel } from '../../simulation/ipvs/kernel.ts'
-import type { TableRow } from '../../simulation/situation.ts'
-import type { AddressIndex } from '../site/plan/address-index.ts'
-import type { History, Instance, LocalService, SentProblem, View } from '../wire/answer.ts'
-import type { Description } from '../wire/description/description.ts'
+import type { Balancer, OwnProgram, Tree } from '@lvs/checks/balancers'
+import type { DirectResult, FailingTracker } from '@lvs/checks/facts'
+import type { DescribedModel } from '@lvs/checks/parsers'
+import type { Kernel, TableRow } from '@lvs/checks/simulation'
+import type { KnownValues } from '#rules/findings.ts'
+import type { AddressIndex } from '#site/plan/address-index.ts'
+import type { History, Instance, LocalService, SentProblem, View } from '#wire/answer.ts'
+import type { Description } from '#wire/description/description.ts'
 import type {
   ConfiguredInstance,
   ConfiguredServer,
   FloatingAddress,
   NamedHost,
   VirtualService,
-} from '../wire/layout.ts'
-import type { DirectAnswer, Origin, Source } from '../wire/look.ts'
-import type { Replica } from '../wire/replication.ts'
+} from '#wire/layout.ts'
+import type { DirectAnswer, Origin, Source } from '#wire/look.ts'
+import type { Replica } from '#wire/replication.ts'
 
 /** Something that a run may have seen. Nobody gets the value without saying what holds if it is unknown. */
 export class Observation<Value = boolean> {

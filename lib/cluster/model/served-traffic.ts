@@ -1,11 +1,9 @@
 /** Gives each real server of IPVS the traffic that its own proxy has recorded. */
-import { joinTraffic } from '../../balancers/traffic/join.ts'
-import type { Traffic } from '../../balancers/traffic/traffic.ts'
-import { type Server, splitAddress } from '../../balancers/tree.ts'
-import { formatEndpoint } from '../../core/endpoint.ts'
-import type { VirtualService } from '../wire/layout.ts'
-import type { Snapshot } from '../wire/look.ts'
-import type { Served } from '../wire/traffic.ts'
+import { joinTraffic, type Server, splitAddress, type Traffic } from '@lvs/checks/balancers'
+import { formatEndpoint } from '@lvs/checks/core'
+import type { VirtualService } from '#wire/layout.ts'
+import type { Snapshot } from '#wire/look.ts'
+import type { Served } from '#wire/traffic.ts'
 import type { OwnTree } from './parts.ts'
 
 /** Two firewall marks may stand for the same logs of a real server, so each sum exists only once. */

@@ -1,8 +1,13 @@
 /** Turns what the agents have answered into the situation from which the model starts. */
 
-import type { InstanceState, Director as Simulated, Situation, Tracked } from '../../simulation/situation.ts'
-import { play } from '../../simulation/vrrp/play.ts'
-import type { Instance, TrackerState } from '../wire/answer.ts'
+import {
+  type InstanceState,
+  play,
+  type Director as Simulated,
+  type Situation,
+  type Tracked,
+} from '@lvs/checks/simulation'
+import type { Instance, TrackerState } from '#wire/answer.ts'
 import { findRole } from './hosts.ts'
 import { listFollowers } from './leaderships.ts'
 import type { Director, Leadership, ObservedInstance, Parts } from './parts.ts'

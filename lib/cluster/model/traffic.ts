@@ -1,10 +1,9 @@
 /** The traffic of the directors that have the clients, and the limits that the site file sets for it. */
 
-import { defaultLimits, type TrafficLimits } from '../../balancers/traffic/judge.ts'
-import { chooseTraffic, type Traffic } from '../../balancers/traffic/traffic.ts'
-import type { Verdict } from '../../balancers/traffic/verdict.ts'
-import type { Pool, Server } from '../../balancers/tree.ts'
-import type { TrafficSetting } from '../wire/traffic.ts'
+import { chooseTraffic, type Pool, type Server, type Traffic } from '@lvs/checks/balancers'
+import { defaultLimits, type TrafficLimits } from '#balancers/traffic/judge.ts'
+import type { Verdict } from '#balancers/traffic/verdict.ts'
+import type { TrafficSetting } from '#wire/traffic.ts'
 import type { OwnTree, Parts } from './parts.ts'
 
 /** The rules and each output ask for these. */

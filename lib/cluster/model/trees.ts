@@ -1,24 +1,23 @@
 /** Lets each adapter turn the view of a director into trees, and finds the host of each server. */
 
-import { findBalancer } from '../../balancers/balancers.ts'
-import { ipvs } from '../../balancers/ipvs/balancer.ts'
-import { readVirtualServer } from '../../balancers/ipvs/tree.ts'
 import {
+  findBalancer,
   hasServer,
+  ipvs,
   listPoolNames,
   type Pool,
   type Route,
   splitAddress,
   type Tree,
-} from '../../balancers/tree.ts'
-import { isOfLoopback, parseAddress } from '../../core/address.ts'
-import { unique } from '../../core/lists.ts'
-import type { Observed } from '../../core/observed.ts'
-import type { AddressIndex } from '../site/plan/address-index.ts'
-import type { Report, View } from '../wire/answer.ts'
-import type { VirtualService } from '../wire/layout.ts'
-import type { Snapshot } from '../wire/look.ts'
-import { readTree } from '../wire/older-trees.ts'
+} from '@lvs/checks/balancers'
+import { isOfLoopback, parseAddress, unique } from '@lvs/checks/core'
+import type { Observed } from '@lvs/checks/facts'
+import { readVirtualServer } from '#balancers/ipvs/tree.ts'
+import type { AddressIndex } from '#site/plan/address-index.ts'
+import type { Report, View } from '#wire/answer.ts'
+import type { VirtualService } from '#wire/layout.ts'
+import type { Snapshot } from '#wire/look.ts'
+import { readTree } from '#wire/older-trees.ts'
 import { joinFacts } from './hosts.ts'
 import type { Branch, Director, OwnTree, Parts, Service, Vip } from './parts.ts'
 import { addServedTraffic } from './served-traffic.ts'

@@ -1,13 +1,12 @@
 /** The parts that `status` reports as broken. A prediction asks here before it relies on a part that the simulation takes from the configuration. */
 
-import { isNamed } from '../../checks/dependencies.ts'
-import type { Action } from '../../core/action.ts'
-import type { Part } from '../../core/part.ts'
-import type { Member } from '../../simulation/ipvs/pool.ts'
-import type { Cluster } from '../model/cluster.ts'
-import { describeProblem } from '../model/names.ts'
-import type { Concern, Problem } from '../model/problem.ts'
-import { hasTrait } from '../rules/rule-index.ts'
+import type { Action } from '@lvs/checks/core'
+import { isNamed, type Part } from '@lvs/checks/rules'
+import type { Cluster } from '#model/cluster.ts'
+import { describeProblem } from '#model/names.ts'
+import type { Concern, Problem } from '#model/problem.ts'
+import { hasTrait } from '#rules/rule-index.ts'
+import type { Member } from '#simulation/ipvs/pool.ts'
 import { addHost } from './words.ts'
 
 /** One use of a script on a director. */

@@ -1,14 +1,18 @@
 /** Unplanned failures. */
 
-import { elsewhere } from '../../core/action.ts'
-import { familyOf, isOfLoopback } from '../../core/address.ts'
-import { namesOf, unique } from '../../core/lists.ts'
-import { joinWords } from '../../core/text.ts'
-import type { DescribedInstance } from '../../parsers/keepalived/configuration.ts'
-import type { Director, Event, Tracked } from '../../simulation/situation.ts'
-import { isSameTracker, listTracked, listWatches } from '../../simulation/vrrp/trackers.ts'
-import type { Cluster } from '../model/cluster.ts'
-import type { Concern } from '../model/problem.ts'
+import { elsewhere, familyOf, isOfLoopback, namesOf, unique } from '@lvs/checks/core'
+import type { DescribedInstance } from '@lvs/checks/parsers'
+import {
+  type Director,
+  type Event,
+  isSameTracker,
+  listTracked,
+  listWatches,
+  type Tracked,
+} from '@lvs/checks/simulation'
+import { joinWords } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import type { Concern } from '#model/problem.ts'
 import { addDirectors, addServers, assess } from './assess.ts'
 import { blame, findBrokenScript, isCertain } from './broken.ts'
 import { describePromotions, listPromotions } from './leaders.ts'

@@ -1,17 +1,14 @@
 /** What a prediction has assumed, because nobody could see it. */
 
-import { type Action, daemon, elsewhere, fix, runCommand } from '../../core/action.ts'
-import type { Gap } from '../../core/gap.ts'
-import { storeGap } from '../../core/gap.ts'
-import { groupAlike } from '../../core/group-alike.ts'
-import { unique } from '../../core/lists.ts'
-import { joinWords } from '../../core/text.ts'
-import { newestVersion, unknownVersion } from '../../parsers/keepalived/version.ts'
-import type { Cluster } from '../model/cluster.ts'
-import { describeProblem } from '../model/names.ts'
-import { hostsOf, type Problem } from '../model/problem.ts'
-import { listUnlogged } from '../model/situation.ts'
-import { hasTrait } from '../rules/rule-index.ts'
+import { type Action, daemon, elsewhere, fix, groupAlike, runCommand, unique } from '@lvs/checks/core'
+import { newestVersion, unknownVersion } from '@lvs/checks/parsers'
+import { type Gap, storeGap } from '@lvs/plugin'
+import { joinWords } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import { describeProblem } from '#model/names.ts'
+import { hostsOf, type Problem } from '#model/problem.ts'
+import { listUnlogged } from '#model/situation.ts'
+import { hasTrait } from '#rules/rule-index.ts'
 import { findCause, fitToHost, makeGap } from './words.ts'
 
 /** Each failure asks for them. */

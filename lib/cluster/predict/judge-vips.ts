@@ -1,15 +1,21 @@
 /** Do clients reach each VIP afterwards? */
 
-import { daemon, elsewhere, fix, joinCommands, repeatFor, rollOut } from '../../core/action.ts'
-import { familyOf } from '../../core/address.ts'
-import { groupAlike } from '../../core/group-alike.ts'
-import { orderBy } from '../../core/lists.ts'
-import { quoteWord } from '../../core/shell-word.ts'
-import type { State } from '../../core/state.ts'
-import { joinWords, plural, withVerb } from '../../core/text.ts'
-import type { Obstacle } from '../../simulation/vrrp/course.ts'
-import type { Cluster } from '../model/cluster.ts'
-import type { Concern } from '../model/problem.ts'
+import {
+  daemon,
+  elsewhere,
+  familyOf,
+  fix,
+  groupAlike,
+  joinCommands,
+  orderBy,
+  repeatFor,
+  rollOut,
+} from '@lvs/checks/core'
+import type { Obstacle } from '@lvs/checks/simulation'
+import type { State } from '@lvs/plugin'
+import { joinWords, plural, quoteWord, withVerb } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import type { Concern } from '#model/problem.ts'
 import { type Explanation, explainDoubt } from './doubts.ts'
 import { explainStandby } from './leaders.ts'
 import { findGap, findSimulated, hasMoved, listNames, type Move } from './moves.ts'

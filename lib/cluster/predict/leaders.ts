@@ -1,14 +1,12 @@
 /** VIPs that follow the leader of a database. The database chooses a new one after a failure, but not if keepalived stops. */
 
-import { describeLeaderHint } from '../../checks/lvs-director/words.ts'
-import { type Action, elsewhere, fix } from '../../core/action.ts'
-import { unique } from '../../core/lists.ts'
-import { joinWords } from '../../core/text.ts'
-import type { Director, Event, Situation } from '../../simulation/situation.ts'
-import type { Obstacle } from '../../simulation/vrrp/course.ts'
-import type { Cluster } from '../model/cluster.ts'
-import { listFollowers } from '../model/leaderships.ts'
-import type { Concern } from '../model/problem.ts'
+import { type Action, elsewhere, fix, unique } from '@lvs/checks/core'
+import { describeLeaderHint } from '@lvs/checks/helpers'
+import type { Director, Event, Obstacle, Situation } from '@lvs/checks/simulation'
+import { joinWords } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import { listFollowers } from '#model/leaderships.ts'
+import type { Concern } from '#model/problem.ts'
 import { findSimulated, hasMoved, listNames, type Move } from './moves.ts'
 import { serviceFails } from './words.ts'
 

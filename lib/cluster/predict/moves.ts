@@ -1,15 +1,21 @@
 /** The VIPs in a series of events. */
 
-import { unique } from '../../core/lists.ts'
-import { joinWords } from '../../core/text.ts'
-import type { DescribedInstance } from '../../parsers/keepalived/configuration.ts'
-import type { Leaders } from '../../simulation/ipvs/holders.ts'
-import type { Director, Event, Seconds, Situation, Tracked } from '../../simulation/situation.ts'
-import type { VipCourse } from '../../simulation/vrrp/course.ts'
-import { play } from '../../simulation/vrrp/play.ts'
-import type { Cluster } from '../model/cluster.ts'
-import type { Vip } from '../model/parts.ts'
-import { findInstance } from '../wire/floating.ts'
+import { unique } from '@lvs/checks/core'
+import type { DescribedInstance } from '@lvs/checks/parsers'
+import {
+  type Director,
+  type Event,
+  play,
+  type Seconds,
+  type Situation,
+  type Tracked,
+  type VipCourse,
+} from '@lvs/checks/simulation'
+import { joinWords } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import type { Vip } from '#model/parts.ts'
+import type { Leaders } from '#simulation/ipvs/holders.ts'
+import { findInstance } from '#wire/floating.ts'
 import { findMax } from './prediction.ts'
 import { formatSeconds } from './words.ts'
 

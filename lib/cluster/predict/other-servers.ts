@@ -1,10 +1,10 @@
 /** The simulation only knows keepalived. For the virtual servers of a rules file or of another program, the checks see only the table. */
 
-import { elsewhere, fix, look } from '../../core/action.ts'
-import type { Gap } from '../../core/gap.ts'
-import type { Cluster } from '../model/cluster.ts'
-import type { Director, Service } from '../model/parts.ts'
-import type { Concern } from '../model/problem.ts'
+import { elsewhere, fix, look } from '@lvs/checks/core'
+import type { Gap } from '@lvs/plugin'
+import type { Cluster } from '#model/cluster.ts'
+import type { Director, Service } from '#model/parts.ts'
+import type { Concern } from '#model/problem.ts'
 import type { Subject } from './services/subjects.ts'
 import { aboutServices, cannotPredict, makeGap, nameServices } from './words.ts'
 

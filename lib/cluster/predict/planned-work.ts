@@ -1,9 +1,9 @@
 /** May I stop or reboot this director now? */
 
-import { type Action, daemon, elsewhere, fix, look } from '../../core/action.ts'
-import { joinWords, plural } from '../../core/text.ts'
-import type { Cluster } from '../model/cluster.ts'
-import type { Concern } from '../model/problem.ts'
+import { type Action, daemon, elsewhere, fix, look } from '@lvs/checks/core'
+import { joinWords, plural } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import type { Concern } from '#model/problem.ts'
 import { addServers, assess, assessStart, combine } from './assess.ts'
 import { findSimulated, hasMoved } from './moves.ts'
 import { hasKeepalived } from './other-servers.ts'

@@ -1,11 +1,8 @@
-import type { Action } from '../../core/action.ts'
-import type { Gap } from '../../core/gap.ts'
-import { sumOf, unique, uniqueBy } from '../../core/lists.ts'
-import { type State, severity, worst } from '../../core/state.ts'
-import type { ServiceCourse } from '../../simulation/ipvs/course.ts'
-import type { Situation, Tracked } from '../../simulation/situation.ts'
-import type { VipCourse } from '../../simulation/vrrp/course.ts'
-import type { Concern } from '../model/problem.ts'
+import { type Action, sumOf, unique, uniqueBy } from '@lvs/checks/core'
+import type { Situation, Tracked, VipCourse } from '@lvs/checks/simulation'
+import { type Gap, type State, severity, worst } from '@lvs/plugin'
+import type { Concern } from '#model/problem.ts'
+import type { ServiceCourse } from '#simulation/ipvs/course.ts'
 
 /** The answer to one question of `lvs-checks what-if`. */
 export interface Prediction {

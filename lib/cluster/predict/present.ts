@@ -1,14 +1,12 @@
 /** "Safe" would be false if clients are hurt already, and the event does not cure that. */
 
-import { elsewhere } from '../../core/action.ts'
-import { joinAbout } from '../../core/finding.ts'
-import { orderBy, unique } from '../../core/lists.ts'
-import { severity } from '../../core/state.ts'
-import { joinWords, withVerb } from '../../core/text.ts'
-import type { Cluster } from '../model/cluster.ts'
-import { describeProblem, nameService } from '../model/names.ts'
-import { type Concern, doClientsNotice, isOfWebsite, type Problem } from '../model/problem.ts'
-import { hasTrait } from '../rules/rule-index.ts'
+import { elsewhere, joinAbout, orderBy, unique } from '@lvs/checks/core'
+import { severity } from '@lvs/plugin'
+import { joinWords, withVerb } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import { describeProblem, nameService } from '#model/names.ts'
+import { type Concern, doClientsNotice, isOfWebsite, type Problem } from '#model/problem.ts'
+import { hasTrait } from '#rules/rule-index.ts'
 import type { Move } from './moves.ts'
 import { findCause, unpredictable } from './words.ts'
 

@@ -1,11 +1,11 @@
 /** May I restart keepalived on this director now? */
 
-import { daemon, elsewhere, fix, look } from '../../core/action.ts'
-import { joinWords } from '../../core/text.ts'
-import { poolsOf } from '../../simulation/ipvs/pool.ts'
-import type { VipCourse } from '../../simulation/vrrp/course.ts'
-import type { Cluster } from '../model/cluster.ts'
-import type { Concern } from '../model/problem.ts'
+import { daemon, elsewhere, fix, look } from '@lvs/checks/core'
+import type { VipCourse } from '@lvs/checks/simulation'
+import { joinWords } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import type { Concern } from '#model/problem.ts'
+import { poolsOf } from '#simulation/ipvs/pool.ts'
 import { assess, assessStart, combine } from './assess.ts'
 import { findGap, findSimulated, hasMoved, indexCourses, listKeys } from './moves.ts'
 import { judgeOtherWork, markCondition } from './planned-work.ts'

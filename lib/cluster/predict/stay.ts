@@ -1,17 +1,12 @@
 /** Why a VIP stays on a director where its service fails, or would do so: the reason, its sentence and its advice. */
 
-import {
-  explainObstacle,
-  nameTrackers,
-  type Subject,
-} from '../../checks/keepalived-config/pair/explain-obstacle.ts'
-import { type Action, fix, look } from '../../core/action.ts'
-import { describeAge } from '../../core/days.ts'
-import { spell } from '../../core/phrase.ts'
-import { plural } from '../../core/text.ts'
-import type { Refusal } from '../../parsers/log/tracking.ts'
-import type { Deafness, Obstacle } from '../../simulation/vrrp/course.ts'
-import type { TrackerState } from '../wire/answer.ts'
+import { type Action, describeAge, fix, look } from '@lvs/checks/core'
+import { explainObstacle, nameTrackers, type Subject } from '@lvs/checks/helpers'
+import type { Refusal } from '@lvs/checks/parsers'
+import type { Deafness, Obstacle } from '@lvs/checks/simulation'
+import { spell } from '@lvs/plugin'
+import { plural } from '@lvs/plugin/text'
+import type { TrackerState } from '#wire/answer.ts'
 import { findCauseOn } from './words.ts'
 
 export type Trackers = readonly [TrackerState, ...TrackerState[]]

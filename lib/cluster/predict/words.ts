@@ -1,20 +1,25 @@
 /** The words and the advice that several concerns share. */
 
-import { fitToDirectors } from '../../checks/fit-hints.ts'
-import { type Setting, setSysctls } from '../../checks/lasting.ts'
-import { type Action, addLastingSteps, elsewhere, fix, look } from '../../core/action.ts'
-import { describeAge } from '../../core/days.ts'
-import type { About } from '../../core/finding.ts'
-import type { Gap } from '../../core/gap.ts'
-import { unique } from '../../core/lists.ts'
-import type { Mark } from '../../core/mark.ts'
-import { shortenKey } from '../../core/service.ts'
-import { count, joinWords, plural } from '../../core/text.ts'
-import type { ServiceCourse } from '../../simulation/ipvs/course.ts'
-import type { Cluster } from '../model/cluster.ts'
-import { nameService } from '../model/names.ts'
-import type { Service } from '../model/parts.ts'
-import type { Concern } from '../model/problem.ts'
+import {
+  type About,
+  type Action,
+  addLastingSteps,
+  describeAge,
+  elsewhere,
+  fix,
+  look,
+  type Mark,
+  shortenKey,
+  unique,
+} from '@lvs/checks/core'
+import { fitToDirectors, type Setting, setSysctls } from '@lvs/checks/shared'
+import type { Gap } from '@lvs/plugin'
+import { count, joinWords, plural } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import { nameService } from '#model/names.ts'
+import type { Service } from '#model/parts.ts'
+import type { Concern } from '#model/problem.ts'
+import type { ServiceCourse } from '#simulation/ipvs/course.ts'
 
 /** `0.6 s`, `45 s`, `5 min` */
 export function formatSeconds(seconds: number): string {

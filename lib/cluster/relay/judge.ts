@@ -1,7 +1,7 @@
-import { type Finding, state } from '../../core/finding.ts'
-import type { State } from '../../core/state.ts'
-import type { Failure } from '../../probe/outcome.ts'
-import { report } from '../rules/cluster.ts'
+import type { Failure } from '@lvs/checks/probe'
+import { type State, state } from '@lvs/plugin'
+import { report } from '#rules/cluster.ts'
+import type { Finding } from '#rules/findings.ts'
 import type { RelayOptions } from './options.ts'
 
 export function judgeRelay(facts: RelayFacts, { on, nrpe }: RelayOptions): Finding {

@@ -1,10 +1,8 @@
-import type { Given } from '../../runtime/cli/common.ts'
-import type { Idle } from '../../runtime/cli/idle.ts'
-import { single } from '../../runtime/cli/option.ts'
-import { endpoint, text } from '../../runtime/cli/option-types.ts'
-import { directorsOptions } from '../site/options/directors-options.ts'
-import { clusterOptions } from '../site/options/options.ts'
-import { sharedOption } from '../site/options/sharing.ts'
+import { endpoint } from '@lvs/checks/runtime'
+import { type Given, type Idle, single, text } from '@lvs/plugin'
+import { directorsOptions } from '#site/options/directors-options.ts'
+import { clusterOptions } from '#site/options/options.ts'
+import { sharedOption } from '#site/options/sharing.ts'
 
 const section = 'One check on another host'
 

@@ -1,6 +1,5 @@
-import { makeReporter } from '../../core/finding.ts'
-import type { Rules } from '../../core/rule.ts'
-import { declareValues } from '../../core/values.ts'
+import { makeReporter } from '@lvs/checks/core'
+import { declareValues, type Rules } from '@lvs/checks/rules'
 import { resourceRules } from './resources.ts'
 
 interface TrafficValues {

@@ -1,9 +1,10 @@
 /** The ids and values of the concerns that a prediction can have. */
-import type { RuleId } from '../../core/rule.ts'
-import type { State } from '../../core/state.ts'
-import type { Obstacle as BootObstacle } from '../../probe/host/boot/effect.ts'
-import type { Loss, Outcome, OutcomeReason } from '../../simulation/ipvs/course.ts'
-import type { Doubt, Obstacle } from '../../simulation/vrrp/course.ts'
+
+import type { Doubt, Obstacle } from '@lvs/checks/simulation'
+import type { State } from '@lvs/plugin'
+import type { Obstacle as BootObstacle } from '#probe/boot/effect.ts'
+import type { Loss, Outcome, OutcomeReason } from '#simulation/ipvs/course.ts'
+import type { RuleId } from './findings.ts'
 
 /** Only planned work has these. Those of failures are the rules of check_lvs_failover. */
 export type ConcernId =

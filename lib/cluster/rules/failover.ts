@@ -1,5 +1,5 @@
-import { makeReporter } from '../../core/finding.ts'
-import type { Rules } from '../../core/rule.ts'
+import { makeReporter } from '@lvs/checks/core'
+import type { Rules } from '@lvs/checks/rules'
 import { clusterRules } from './cluster.ts'
 
 const weakness = (when: string) => ({ state: 'WARNING', basis: 'risk', breaks: [], when }) as const

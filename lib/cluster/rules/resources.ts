@@ -1,4 +1,4 @@
-import type { Rules } from '../../core/rule.ts'
+import type { Rules } from '@lvs/checks/rules'
 
 /** A limit that an agent has found on its own host. It is a WARNING before it is reached, and on a standby. */
 const shortage = {

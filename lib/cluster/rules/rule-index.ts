@@ -1,33 +1,7 @@
-import { linksOf } from '../../checks/dependencies.ts'
-import { driftRules } from '../../checks/ipvs-drift/rules.ts'
-import { checkRules, rules as configRules } from '../../checks/keepalived-config/rules.ts'
-import { directorRules } from '../../checks/lvs-director/rules.ts'
-import { realServerRules } from '../../checks/lvs-realserver/rules.ts'
-import { conflictRules } from '../../checks/vip-conflict/rules.ts'
-import { pingRules } from '../../checks/vip-ping/rules.ts'
-import { serviceRules } from '../../checks/vip-service/rules.ts'
-import type { Links, Rule, RuleId, Rules, Trait } from '../../core/rule.ts'
-import type { ConfigRule } from '../../parsers/keepalived/config-rule.ts'
-import { parserRules } from '../../parsers/keepalived/rules.ts'
-import { clusterRules } from './cluster.ts'
+import { type ConfigRule, parserRules } from '@lvs/checks/parsers'
+import { checkRules, type Links, linksOf, type Rule, type Rules, type Trait } from '@lvs/checks/rules'
 import type { ConcernId } from './concerns.ts'
-import { failoverRules } from './failover.ts'
-
-const tables = {
-  check_ipvs_drift: driftRules,
-  check_keepalived_config: configRules,
-  check_lvs_cluster: clusterRules,
-  check_lvs_director: directorRules,
-  check_lvs_failover: failoverRules,
-  check_lvs_realserver: realServerRules,
-  check_vip_conflict: conflictRules,
-  check_vip_ping: pingRules,
-  check_vip_service: serviceRules,
-} as const
-
-declare module '../../core/rule.ts' {
-  interface RuleTables extends Readonly<typeof tables> {}
-}
+import { type RuleId, tables } from './findings.ts'
 
 /** undefined for a rule that only a later agent knows. */
 export function findRule(check: string, id: string): Rule | undefined {

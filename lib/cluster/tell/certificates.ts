@@ -1,19 +1,25 @@
-import { type Action, fix, look, runCommand } from '../../core/action.ts'
-import { describeAge, describeDays } from '../../core/days.ts'
-import { formatEndpoint } from '../../core/endpoint.ts'
-import { type Finding, state } from '../../core/finding.ts'
-import { mentionGaps } from '../../core/gap.ts'
-import { groupAlike, type NonEmpty } from '../../core/group-alike.ts'
-import { orderBy, unique } from '../../core/lists.ts'
-import { shortenKey } from '../../core/service.ts'
-import { type State, severity } from '../../core/state.ts'
-import { joinWords } from '../../core/text.ts'
-import { forReaders } from '../../core/values.ts'
-import { dayMs } from '../model/certificates.ts'
-import type { Cluster } from '../model/cluster.ts'
-import { adviseReload } from '../model/group/renewals.ts'
-import { writeCommandLine } from '../site/options/command-line.ts'
-import type { Certificate, Chain } from '../wire/certificate.ts'
+import {
+  type Action,
+  describeAge,
+  describeDays,
+  fix,
+  formatEndpoint,
+  groupAlike,
+  look,
+  type NonEmpty,
+  orderBy,
+  runCommand,
+  shortenKey,
+  unique,
+} from '@lvs/checks/core'
+import { mentionGaps, type State, severity, state } from '@lvs/plugin'
+import { joinWords } from '@lvs/plugin/text'
+import { dayMs } from '#model/certificates.ts'
+import type { Cluster } from '#model/cluster.ts'
+import { adviseReload } from '#model/group/renewals.ts'
+import { type Finding, forReaders } from '#rules/findings.ts'
+import { writeCommandLine } from '#site/options/command-line.ts'
+import type { Certificate, Chain } from '#wire/certificate.ts'
 import { makeRobust } from './pager/mail.ts'
 
 const mostListed: number = 20

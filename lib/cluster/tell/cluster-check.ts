@@ -1,15 +1,15 @@
-import { type Action, look, spellAction } from '../../core/action.ts'
-import { aboutAll, type Finding, group, state } from '../../core/finding.ts'
-import type { Metric } from '../../core/metric.ts'
-import { fitsFirstLine } from '../../core/show-command.ts'
-import { count, withVerb } from '../../core/text.ts'
-import { type Cluster, waitForLasting } from '../model/cluster.ts'
-import type { Fault } from '../model/fault.ts'
-import { describeProblem } from '../model/names.ts'
-import { aboutOf, type Problem, problemsOf } from '../model/problem.ts'
-import { writeCommandLine } from '../site/options/command-line.ts'
-import { type ClusterOptions, isBrief, isService } from '../site/options/options.ts'
-import { noteAge } from '../site/options/sharing.ts'
+import { type Action, aboutAll, look } from '@lvs/checks/core'
+import { group, type Metric, spellAction, state } from '@lvs/plugin'
+import { fitsFirstLine } from '@lvs/plugin/runner'
+import { count, withVerb } from '@lvs/plugin/text'
+import { type Cluster, waitForLasting } from '#model/cluster.ts'
+import type { Fault } from '#model/fault.ts'
+import { describeProblem } from '#model/names.ts'
+import { aboutOf, type Problem, problemsOf } from '#model/problem.ts'
+import type { Finding } from '#rules/findings.ts'
+import { writeCommandLine } from '#site/options/command-line.ts'
+import { type ClusterOptions, isBrief, isService } from '#site/options/options.ts'
+import { noteAge } from '#site/options/sharing.ts'
 import { handOver } from './pager/handover.ts'
 import { judgeQuestion } from './pager/judge.ts'
 import { makeRobust, maxBodyLines, writeStep } from './pager/mail.ts'
@@ -141,7 +141,9 @@ function judgeStandbys({ cluster, causes }: Summary): Finding {
   const problems = causes
     .flatMap(problemsOf)
     .filter(({ values }) => values.role === 'standby')
-    .map(each => ({ ...reportProblem(each, describeProblem(each, cluster)), actions: each.actions }))
+    .map(
+      (each): Finding => ({ ...reportProblem(each, describeProblem(each, cluster)), actions: each.actions }),
+    )
   const tested = listTestedStandbys(cluster)
   const text =
     tested.length === 0 ? 'no standby was tested' : `${withVerb(tested, 'answers', 'answer')} like the VIP`

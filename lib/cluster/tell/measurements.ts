@@ -1,10 +1,9 @@
 /** The numbers of a cluster, for metrics and pictures. A value that is unknown is absent, never 0. */
 
-import { isUsable, type Pool, type Server, summarizeServer } from '../../balancers/tree.ts'
-import { groupAlike } from '../../core/group-alike.ts'
-import { orderBy, uniqueBy } from '../../core/lists.ts'
-import type { Cluster } from '../model/cluster.ts'
-import type { Branch } from '../model/parts.ts'
+import { isUsable, type Pool, type Server, summarizeServer } from '@lvs/checks/balancers'
+import { groupAlike, orderBy, uniqueBy } from '@lvs/checks/core'
+import type { Cluster } from '#model/cluster.ts'
+import type { Branch } from '#model/parts.ts'
 
 /** How an instance got its present MASTER. */
 export interface Takeover {

@@ -2,17 +2,21 @@
 
 import {
   chooseTraffic,
+  listPoolNames,
+  listServing,
   longestLookSeconds,
+  type Pool,
   presentSeconds,
+  type Server,
   type Stretch,
   sumPresent,
   sumStretches,
   type Traffic,
-} from '../../balancers/traffic/traffic.ts'
-import { listPoolNames, listServing, type Pool, type Server, type Website } from '../../balancers/tree.ts'
-import { sumOf, unique } from '../../core/lists.ts'
-import type { OwnTree, Parts } from '../model/parts.ts'
-import { joinSeen, listActiveTrees, listPoolTraffic, listSeen } from '../model/traffic.ts'
+  type Website,
+} from '@lvs/checks/balancers'
+import { sumOf, unique } from '@lvs/checks/core'
+import type { OwnTree, Parts } from '#model/parts.ts'
+import { joinSeen, listActiveTrees, listPoolTraffic, listSeen } from '#model/traffic.ts'
 
 export interface Rates {
   /** Connections show neither a status nor the time of an answer. */

@@ -1,25 +1,24 @@
 /** What an agent reports: the results of its checks, and a view of its host. `catch` drops a value that only a later agent knows. */
 
-import * as z from 'zod'
-import { type Readiness, socketStates } from '../../checks/lvs-realserver/on-director/readiness.ts'
-import type { About } from '../../core/finding.ts'
-import { type Phrase, type Placeholder, spell } from '../../core/phrase.ts'
-import type { KnownValues } from '../../core/values.ts'
-import type { Forwarded } from '../../parsers/ipvs/statistics.ts'
+import type { About } from '@lvs/checks/core'
+import { type Readiness, socketStates } from '@lvs/checks/helpers'
 import {
   type Candidate,
+  type Cause,
+  type Forwarded,
   mostTrackers,
   plainProgram,
+  refusals,
   type Tracker,
-} from '../../parsers/keepalived/candidate.ts'
-import type { Cause } from '../../parsers/log/event.ts'
-import { refusals } from '../../parsers/log/tracking.ts'
-import type { Kernel, Load, Sample } from '../../simulation/ipvs/kernel.ts'
-import type { Link, TableRow } from '../../simulation/situation.ts'
+  type TypeOf,
+} from '@lvs/checks/parsers'
+import type { Kernel, Link, Load, Sample, TableRow } from '@lvs/checks/simulation'
+import { type Phrase, type Placeholder, spell } from '@lvs/plugin'
+import * as z from 'zod'
+import type { KnownValues } from '#rules/findings.ts'
 import { certificateEnd, chainSchema, limitsSchema } from './certificate.ts'
-import type { KeysOf, TypeOf } from './fields.ts'
 import * as field from './fields.ts'
-import { lenient } from './fields.ts'
+import { type KeysOf, lenient } from './fields.ts'
 import { observedSchema } from './observed.ts'
 import { programSchema } from './program.ts'
 import { sectionsSchema } from './settings/schema.ts'

@@ -1,11 +1,12 @@
 /** What an agent tells about its next boot. It contains names and places, but no content of a file. */
 
+import type { TypeOf } from '@lvs/checks/parsers'
+import { type Outcome, success } from '@lvs/checks/probe'
+import { clean } from '@lvs/plugin/text'
 import * as z from 'zod'
-import { clean } from '../../core/text.ts'
-import { type Obstacle, reasons } from '../../probe/host/boot/effect.ts'
-import { type Outcome, success } from '../../probe/outcome.ts'
+import { type Obstacle, reasons } from '#probe/boot/effect.ts'
 import { explainExcess, readEnvelope } from './envelope.ts'
-import { flag, gap, type KeysOf, lenient, longText, type TypeOf } from './fields.ts'
+import { flag, gap, type KeysOf, lenient, longText } from './fields.ts'
 
 /** A later agent may add keys and kinds. Any other change needs a new number. */
 export const bootFormat = 1

@@ -1,7 +1,8 @@
 /** The certificates that a request has seen, and those that one run leaves for the next. */
 
+import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
-import { amount, name, state, type TypeOf, time } from './fields.ts'
+import { amount, name, state, time } from './fields.ts'
 
 /** Milliseconds since the epoch. That may be long ago, or in the year 9999. */
 export const certificateEnd = z.number().min(-1e15).max(1e15)

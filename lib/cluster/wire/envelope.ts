@@ -1,11 +1,11 @@
 /** Each answer of an agent is one line of JSON. A long one is compressed, in the key `packed`. */
 
 import { inflateSync } from 'node:zlib'
+import { fix, limits } from '@lvs/checks/core'
+import { describeExcess } from '@lvs/checks/parsers'
+import { type Failure, failure, type Outcome, success } from '@lvs/checks/probe'
+import { formatSize } from '@lvs/plugin/text'
 import * as z from 'zod'
-import { fix } from '../../core/action.ts'
-import { formatSize, limits } from '../../core/limits.ts'
-import { describeExcess } from '../../parsers/schema.ts'
-import { type Failure, failure, type Outcome, success } from '../../probe/outcome.ts'
 import { actions, longText } from './fields.ts'
 import type { MoreAnswers } from './write-answer.ts'
 

@@ -1,7 +1,8 @@
 /** The failovers that the monitoring host has seen. They outlast the journal of the settings, so they have checksums of their own. */
 
+import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
-import { amount, flag, name, names, type TypeOf, time } from './fields.ts'
+import { amount, flag, name, names, time } from './fields.ts'
 
 export const maxFailovers: number = 16
 

@@ -1,12 +1,10 @@
 /** The values that several answers contain. This loads zod, so the usual run of an agent only imports types from here. */
 
+import type { Manager } from '@lvs/checks/probe'
+import type { Gap } from '@lvs/plugin'
 import * as z from 'zod'
-import type { Gap } from '../../core/gap.ts'
-import type { RuleId } from '../../core/rule.ts'
-import type { Manager } from '../../probe/host/keepalived-manager.ts'
+import type { RuleId } from '#rules/findings.ts'
 import type { SentAction } from './redirections.ts'
-
-export type { TypeOf } from '../../parsers/schema.ts'
 
 /** For a type of a lower room that is sent as it is. If it gains a key, its schema does not compile until it has that too. */
 export type KeysOf<Type> = Record<keyof Type & string, z.ZodType>

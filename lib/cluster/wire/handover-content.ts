@@ -1,8 +1,9 @@
 /** The parts of the store on which an open alarm may rest. Without them, another node would report a false recovery. */
 
 import { inflateSync } from 'node:zlib'
+import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
-import { names, type TypeOf } from './fields.ts'
+import { names } from './fields.ts'
 import { mostMemoryBytes } from './memory.ts'
 import { sightingsSchema } from './sightings.ts'
 import { storedAnswersSchema } from './websites.ts'

@@ -1,8 +1,8 @@
 /** The line in which a service hands its part of the store to another node. handover-content.ts reads its content, which needs zod. */
 
-import type { Finding } from '../../core/finding.ts'
-import { limits } from '../../core/limits.ts'
-import type { Kind } from '../../runtime/cli/option.ts'
+import { limits } from '@lvs/checks/core'
+import type { Kind } from '@lvs/plugin'
+import type { Finding } from '#rules/findings.ts'
 import type { HandoverContent } from './handover-content.ts'
 import { mostMemoryBytes } from './memory.ts'
 import type { Question, Sightings } from './sightings.ts'

@@ -3,8 +3,8 @@
  * another one may be writing.
  */
 
-import type { State } from '../../core/state.ts'
-import { storedFiles } from '../../probe/files/stored-files.ts'
+import { storedFiles } from '@lvs/checks/probe'
+import type { State } from '@lvs/plugin'
 
 /** For each history. `look` is the bytes of one look. */
 export const historyLimits = { looks: 200, bytes: 32_000_000, look: storedFiles.history.maxBytes }

@@ -1,6 +1,8 @@
 /** What the monitoring host has found out about the monitoring itself. The model judges it. */
+
+import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
-import { actions, amount, longText, name, names, type TypeOf, text } from './fields.ts'
+import { actions, amount, longText, name, names, text } from './fields.ts'
 
 const failure = { reason: text, actions: actions.optional() }
 

@@ -1,7 +1,8 @@
 /** The cluster as it is configured. */
 
+import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
-import { amount, flag, name, names, port, type TypeOf, text } from './fields.ts'
+import { amount, flag, name, names, port, text } from './fields.ts'
 
 const pageRequest = z.object({
   isTls: z.boolean(),

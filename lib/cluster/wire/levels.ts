@@ -1,4 +1,4 @@
-import type { State } from '../../core/state.ts'
+import type { State } from '@lvs/plugin'
 
 /** What is wrong, and how badly. A key stands for a service, or for a fault of a host. */
 export type Levels = ReadonlyMap<string, State>

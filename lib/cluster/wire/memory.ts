@@ -1,5 +1,4 @@
-import { parseState, type State } from '../../core/state.ts'
-import type { Kind } from '../../runtime/cli/option.ts'
+import { type Kind, parseState, type State } from '@lvs/plugin'
 import type { Levels } from './levels.ts'
 
 /** The services of one question: the main one, and those with a number. */

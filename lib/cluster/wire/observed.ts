@@ -1,11 +1,5 @@
+import type { CheckedVip, DirectResult, FailingTracker, Observed, RequestResult } from '@lvs/checks/facts'
 import * as z from 'zod'
-import type {
-  CheckedVip,
-  DirectResult,
-  FailingTracker,
-  Observed,
-  RequestResult,
-} from '../../core/observed.ts'
 import { amount, type KeysOf, name, names, port, seconds } from './fields.ts'
 import { databaseSchema } from './replication.ts'
 

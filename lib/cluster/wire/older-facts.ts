@@ -1,6 +1,6 @@
 /** Versions before 0.12.0 sent alarms and perfdata instead of facts. Only this file infers the facts from them. */
-import { parseEndpoint } from '../../core/endpoint.ts'
-import { type FailingTracker, joinObserved, type Observed, type RequestResult } from '../../core/observed.ts'
+import { parseEndpoint } from '@lvs/checks/core'
+import { type FailingTracker, joinObserved, type Observed, type RequestResult } from '@lvs/checks/facts'
 import type { Report, SentProblem } from './answer.ts'
 
 export function upgradeReport(report: Report): Report {

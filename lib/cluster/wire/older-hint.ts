@@ -1,4 +1,4 @@
-import { type Action, elsewhere, fix, look, runCommand } from '../../core/action.ts'
+import { type Action, elsewhere, fix, look, runCommand } from '@lvs/checks/core'
 
 /** Agents before 0.10.0 send their actions as one line. */
 export function splitOlderHint(hint: string | undefined): Action[] {

@@ -1,5 +1,5 @@
 /** 0.12.0 kept spells, onsets and outages apart, in its store and in its snapshots. */
-import { uniqueBy } from '../../core/lists.ts'
+import { uniqueBy } from '@lvs/checks/core'
 import type { Snapshot } from './look.ts'
 import type { SettingsPast } from './settings/schema.ts'
 import { identifySighting, measureSince } from './sighting-times.ts'

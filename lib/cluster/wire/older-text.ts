@@ -1,7 +1,5 @@
 /** Versions before 0.12.0 have quoted other programs. Their answers and saved looks lose that text when they are read. */
-import { admit, admitStatus } from '../../parsers/foreign/admit.ts'
-import { nameError } from '../../parsers/foreign/errors.ts'
-import { admitOfKeepalived } from '../../parsers/foreign/keepalived.ts'
+import { admit, admitOfKeepalived, admitStatus, nameError } from '@lvs/checks/parsers'
 
 /** The words of these versions before a quotation, and the quotation. Released sentences do not change. */
 const quotations: readonly (readonly [RegExp, (text: string) => string])[] = [

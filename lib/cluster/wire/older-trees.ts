@@ -1,7 +1,14 @@
 /** Agents before 0.12.0 send one word and a sentence for each server. Only this file infers its observations from them. */
 
-import { type Defect, defectKinds, describeDefect } from '../../balancers/defect.ts'
-import { markBackups, type Pool, type Server, type Tree } from '../../balancers/tree.ts'
+import {
+  type Defect,
+  defectKinds,
+  describeDefect,
+  markBackups,
+  type Pool,
+  type Server,
+  type Tree,
+} from '@lvs/checks/balancers'
 import type { Report, View } from './answer.ts'
 import type { SentProgram } from './program.ts'
 

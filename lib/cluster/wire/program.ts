@@ -1,11 +1,14 @@
 /** The programs that serve the VIPs of a director, with their trees. Agents before 0.12.0 only send pools, and one state for each server. */
 
-import * as z from 'zod'
-import { type Contrast, contrastKinds, type Defect, defectKinds } from '../../balancers/defect.ts'
-import { maxCertificateFiles, type OwnProgram, withoutTree } from '../../balancers/program.ts'
 import {
   type Access,
+  type Contrast,
+  contrastKinds,
+  type Defect,
+  defectKinds,
+  maxCertificateFiles,
   mostPages,
+  type OwnProgram,
   observations,
   obstacles,
   poolNeeds,
@@ -15,9 +18,12 @@ import {
   unusedReasons,
   type Website,
   webProtocols,
-} from '../../balancers/tree.ts'
-import { limits } from '../../core/limits.ts'
-import { amount, flag, type KeysOf, lenient, name, names, seconds, type TypeOf } from './fields.ts'
+  withoutTree,
+} from '@lvs/checks/balancers'
+import { limits } from '@lvs/checks/core'
+import type { TypeOf } from '@lvs/checks/parsers'
+import * as z from 'zod'
+import { amount, flag, type KeysOf, lenient, name, names, seconds } from './fields.ts'
 import { replicationSchema } from './replication.ts'
 import { sourcesSchema, trafficSchema } from './traffic.ts'
 

@@ -1,8 +1,8 @@
+import type { TypeOf } from '@lvs/checks/parsers'
+import type { Failure } from '@lvs/checks/probe'
 import * as z from 'zod'
-import type { Failure } from '../../probe/outcome.ts'
 import { sentReport, sentView } from './answer.ts'
 import { explainExcess, readEnvelope } from './envelope.ts'
-import type { TypeOf } from './fields.ts'
 import { lookSchema } from './look.ts'
 import { admitOlder, isOlder } from './older-text.ts'
 

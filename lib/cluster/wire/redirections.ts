@@ -3,7 +3,8 @@
  * So such a command has a key that they ignore, and they show only the words. fields.ts reads it.
  */
 
-import { type Action, spellHint } from '../../core/action.ts'
+import type { Action } from '@lvs/checks/core'
+import { spellHint } from '@lvs/plugin'
 
 export type SentAction = Action & { readonly terminalCommand?: string }
 

@@ -1,12 +1,8 @@
+import { mostReplicas, type Replication, replicationReasons, replicationStates } from '@lvs/checks/core'
+import type { DatabaseResult } from '@lvs/checks/facts'
+import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
-import type { DatabaseResult } from '../../core/observed.ts'
-import {
-  mostReplicas,
-  type Replication,
-  replicationReasons,
-  replicationStates,
-} from '../../core/replication.ts'
-import { amount, flag, type KeysOf, lenient, name, port, seconds, type TypeOf } from './fields.ts'
+import { amount, flag, type KeysOf, lenient, name, port, seconds } from './fields.ts'
 
 const reason = lenient(z.enum(replicationReasons))
 

@@ -1,6 +1,6 @@
 /** How long a sighting counts. The quick scripts need that, so this file loads no schema. */
-import { maxPastSeconds } from '../../balancers/traffic/traffic.ts'
-import { storedFiles } from '../../probe/files/stored-files.ts'
+import { maxPastSeconds } from '@lvs/checks/balancers'
+import { storedFiles } from '@lvs/checks/probe'
 import type { Snapshot } from './look.ts'
 import type { Replica } from './replication.ts'
 import type { Seen, Sighting } from './sightings.ts'

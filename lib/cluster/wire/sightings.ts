@@ -1,10 +1,11 @@
 /** The one record of when the monitoring host has first and last seen something. */
 
+import { trafficSources } from '@lvs/checks/balancers'
+import { limits } from '@lvs/checks/core'
+import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
-import { trafficSources } from '../../balancers/traffic/traffic.ts'
-import { limits } from '../../core/limits.ts'
 import { failoversSchema } from './failovers.ts'
-import { amount, flag, lenient, name, names, type TypeOf, time } from './fields.ts'
+import { amount, flag, lenient, name, names, time } from './fields.ts'
 import { windowSchema } from './traffic.ts'
 
 const kinds = [

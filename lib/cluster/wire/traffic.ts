@@ -1,33 +1,24 @@
 /** The traffic of real clients. Agents before 0.12.0 send none. */
 
-import * as z from 'zod'
-import { maxSources, type SourceReport } from '../../balancers/source.ts'
-import type { ServerTraffic } from '../../balancers/traffic/memory.ts'
 import {
   failureKinds,
   maxPastStretches,
+  maxSources,
   mostStretches,
   type PastStretch,
   type RequestFailure,
-  type Sample,
+  type TrafficSample as Sample,
+  type ServerTraffic,
+  type SourceReport,
   type Stretch,
   type Traffic,
   trafficSources,
   type Usual,
   type Visitors,
-} from '../../balancers/traffic/traffic.ts'
-import {
-  actions,
-  amount,
-  flag,
-  type KeysOf,
-  lenient,
-  longText,
-  name,
-  names,
-  seconds,
-  type TypeOf,
-} from './fields.ts'
+} from '@lvs/checks/balancers'
+import type { TypeOf } from '@lvs/checks/parsers'
+import * as z from 'zod'
+import { actions, amount, flag, type KeysOf, lenient, longText, name, names, seconds } from './fields.ts'
 
 const share = amount.max(1)
 

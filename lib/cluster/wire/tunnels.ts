@@ -1,7 +1,8 @@
 /** The two ends of the tunnels. A real server without keepalived.conf does not know which type the directors send. */
 
+import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
-import { amount, flag, name, names, port, type TypeOf } from './fields.ts'
+import { amount, flag, name, names, port } from './fields.ts'
 
 const family = z.literal([4, 6])
 

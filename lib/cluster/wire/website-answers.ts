@@ -1,6 +1,6 @@
 /** What the answer of a website means. The look repeats the bad ones, and the model reports them. */
 
-import { orderBy } from '../../core/lists.ts'
+import { orderBy } from '@lvs/checks/core'
 import type { Visit, WebsiteAnswer } from './websites.ts'
 
 const dayMs: number = 86_400_000

@@ -1,10 +1,11 @@
 /** The requests to the websites of a cluster, each with its last answer. One look only sends some of them. */
 
+import { obstacles } from '@lvs/checks/balancers'
+import { limits } from '@lvs/checks/core'
+import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
-import { obstacles } from '../../balancers/tree.ts'
-import { limits } from '../../core/limits.ts'
 import { certificateEnd, chainSchema } from './certificate.ts'
-import { flag, name, names, port, type TypeOf, text, time } from './fields.ts'
+import { flag, name, names, port, text, time } from './fields.ts'
 
 export const answerSchema = z.object({
   time,

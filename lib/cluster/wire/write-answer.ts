@@ -1,12 +1,18 @@
-import { withoutTree } from '../../balancers/program.ts'
-import { limitSources, type SourceReport } from '../../balancers/source.ts'
-import type { ServerTraffic } from '../../balancers/traffic/memory.ts'
-import { hasHarm, mayAlarm, shortenPast } from '../../balancers/traffic/past.ts'
-import { sumStretches, type Traffic } from '../../balancers/traffic/traffic.ts'
-import { cutLists } from '../../core/finding.ts'
-import { formatSize, limits, outputLimits } from '../../core/limits.ts'
-import { renderFacts } from '../../core/render.ts'
-import { version } from '../../runtime/version.ts'
+import {
+  hasHarm,
+  limitSources,
+  mayAlarm,
+  type ServerTraffic,
+  type SourceReport,
+  shortenPast,
+  sumStretches,
+  type Traffic,
+  withoutTree,
+} from '@lvs/checks/balancers'
+import { limits, outputLimits } from '@lvs/checks/core'
+import { version } from '@lvs/checks/runtime'
+import { cutLists, renderFacts } from '@lvs/plugin/runner'
+import { formatSize } from '@lvs/plugin/text'
 import type { View } from './answer.ts'
 import type { Snapshot } from './look.ts'
 import { moveRedirections } from './redirections.ts'

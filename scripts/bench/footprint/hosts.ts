@@ -1,5 +1,5 @@
 import { appendFileSync, writeFileSync } from 'node:fs'
-import { Turns } from '../../../lib/probe/turns.ts'
+import { Turns } from '../../../lib/checks/probe/turns.ts'
 import { allowLogins } from '../../../test/support/booted-ssh.ts'
 import { makeIdentity } from '../../../test/support/certificate.ts'
 import { hideLoad } from '../../../test/support/hosts/host.ts'

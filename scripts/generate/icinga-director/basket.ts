@@ -3,9 +3,9 @@
  * An import only changes the properties that the basket has. So it omits those that users set, such as the assignment of a set.
  */
 import { createHash } from 'node:crypto'
-import type { Check } from '../../../lib/runtime/check.ts'
-import { helpOf, usageOf } from '../../../lib/runtime/cli/help.ts'
-import type { Option } from '../../../lib/runtime/cli/option.ts'
+import type { Check } from '../../../lib/checks/runtime/check.ts'
+import { helpOf, usageOf } from '../../../lib/plugin/options/help.ts'
+import type { Option } from '../../../lib/plugin/options/option.ts'
 import { type Command, commandNameOf, makeCommand, nrpeCommand, variableOf } from './commands.ts'
 import { listServices, type Role, roles, type Service } from './services.ts'
 

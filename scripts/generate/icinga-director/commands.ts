@@ -1,12 +1,13 @@
 /** The commands of the basket, in the format in which Icinga Director exports them. */
-import { modeWordsOf } from '../../../lib/cluster/site/options/call.ts'
+
 import {
   icingaCommandName,
   icingaValueVariable,
   icingaVariable,
-} from '../../../lib/commands/objects/write/command-names.ts'
-import { helpOf } from '../../../lib/runtime/cli/help.ts'
-import type { Option } from '../../../lib/runtime/cli/option.ts'
+} from '../../../lib/cluster/commands/objects/write/command-names.ts'
+import { modeWordsOf } from '../../../lib/cluster/site/options/call.ts'
+import { helpOf } from '../../../lib/plugin/options/help.ts'
+import type { Option } from '../../../lib/plugin/options/option.ts'
 import type { Service } from './services.ts'
 
 export interface Argument {

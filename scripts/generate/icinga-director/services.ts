@@ -1,7 +1,7 @@
 /** The services of the basket, and the options that each one offers. */
-import type { AnyMode, Check } from '../../../lib/runtime/check.ts'
-import { commonOptionsBeside } from '../../../lib/runtime/cli/common.ts'
-import type { Option, Table } from '../../../lib/runtime/cli/option.ts'
+import type { AnyMode, Check } from '../../../lib/checks/runtime/check.ts'
+import { commonOptionsBeside } from '../../../lib/plugin/options/common.ts'
+import type { Option, Table } from '../../../lib/plugin/options/option.ts'
 
 export const roles = ['director', 'real server', 'VIP'] as const
 export type Role = (typeof roles)[number]

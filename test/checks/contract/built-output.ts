@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import { exitCodes } from '../../../lib/core/state.ts'
+import { exitCodes } from '../../../lib/plugin/result/state.ts'
 import type { Run } from '../../support/binary.ts'
 import { type Output, parseOutput } from '../../support/output.ts'
 

@@ -1,13 +1,13 @@
 import { getEventListeners } from 'node:events'
 import { describe, expect, test } from 'vitest'
-import { describeProgram } from '../../../lib/commands/help/program.ts'
-import { fix } from '../../../lib/core/action.ts'
-import { exitCodes } from '../../../lib/core/state.ts'
-import { type Failure, failure, failureKinds, isPeersFault } from '../../../lib/probe/outcome.ts'
-import type { Probes } from '../../../lib/probe/probes.ts'
-import { startDeadline } from '../../../lib/runtime/clock.ts'
-import { version } from '../../../lib/runtime/version.ts'
-import { runCheck } from '../../../plugins/index.ts'
+import { fix } from '../../../lib/checks/core/action.ts'
+import { type Failure, failure, failureKinds, isPeersFault } from '../../../lib/checks/probe/outcome.ts'
+import type { Probes } from '../../../lib/checks/probe/probes.ts'
+import { version } from '../../../lib/checks/version.ts'
+import { describeProgram } from '../../../lib/cluster/commands/help/program.ts'
+import { runCheck } from '../../../lib/cluster/registry.ts'
+import { exitCodes } from '../../../lib/plugin/result/state.ts'
+import { startDeadline } from '../../../lib/plugin/run/clock.ts'
 import {
   type Call,
   checks,

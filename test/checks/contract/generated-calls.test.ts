@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
+import { watchConfiguration } from '../../../lib/cluster/commands/objects/watch-configuration.ts'
 import { checkOf, wordsOf } from '../../../lib/cluster/site/options/call.ts'
-import { watchConfiguration } from '../../../lib/commands/objects/watch-configuration.ts'
-import { describeCall, readCall } from '../../../lib/runtime/run.ts'
+import { readCall } from '../../../lib/plugin/run/call.ts'
+import { describeCall } from '../../../lib/plugin/run/present.ts'
 import { checks, pair, planOf } from '../../support/plan.ts'
 
 test.each(['transport: nrpe', 'transport: ssh'])(

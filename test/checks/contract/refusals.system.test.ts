@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { version } from '../../../lib/runtime/version.ts'
+import { version } from '../../../lib/checks/version.ts'
 import { type Run, runBinary } from '../../support/binary.ts'
 import { checks, variants } from '../../support/contract.ts'
 import { outputOf } from './built-output.ts'

@@ -1,6 +1,6 @@
 import { setTimeout } from 'node:timers/promises'
-import type { TcpRequest } from '../../../lib/probe/net/tcp.ts'
-import { failure } from '../../../lib/probe/outcome.ts'
+import type { TcpRequest } from '../../../lib/checks/probe/net/tcp.ts'
+import { failure } from '../../../lib/checks/probe/outcome.ts'
 import type { Host } from '../../support/drift.ts'
 import type { Scenario, Scenarios } from '../../support/scenario.ts'
 import { first, kernel, onHost, real, second, titles, vip, virtual } from './situations.ts'

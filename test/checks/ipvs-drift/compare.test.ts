@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { check } from '../../../plugins/check_ipvs_drift.ts'
+import { check } from '../../../lib/checks/ipvs-drift/check.ts'
 import { anyCluster, type Truth, writeConfig, writeProc, writeSave } from '../../support/cluster.ts'
 import { judge } from '../../support/scenario.ts'
 import { bySweep } from '../../support/sweep.ts'

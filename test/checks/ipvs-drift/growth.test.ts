@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
-import { run } from '../../../lib/runtime/run.ts'
-import { check } from '../../../plugins/check_ipvs_drift.ts'
+import { check } from '../../../lib/checks/ipvs-drift/check.ts'
+import { run } from '../../../lib/plugin/run/run.ts'
 import { countSteps } from '../../support/count-steps.ts'
 import { makeHost } from '../../support/drift.ts'
 import { kernel, real, titles, virtual } from './situations.ts'

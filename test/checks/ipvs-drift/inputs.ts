@@ -1,5 +1,5 @@
-import { runCommand } from '../../../lib/core/action.ts'
-import { failure } from '../../../lib/probe/outcome.ts'
+import { runCommand } from '../../../lib/checks/core/action.ts'
+import { failure } from '../../../lib/checks/probe/outcome.ts'
 import { sourceFile, sourcesOf } from '../../support/config-sources.ts'
 import { makeHost } from '../../support/drift.ts'
 import type { Scenarios } from '../../support/scenario.ts'

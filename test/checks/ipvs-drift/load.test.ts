@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { run } from '../../../lib/runtime/run.ts'
-import { check } from '../../../plugins/check_ipvs_drift.ts'
+import { check } from '../../../lib/checks/ipvs-drift/check.ts'
+import { run } from '../../../lib/plugin/run/run.ts'
 import { type Host, makeHost } from '../../support/drift.ts'
 import { busy, counting, server, tableOf } from './load.ts'
 import { web } from './situations.ts'

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
+import { check } from '../../../lib/checks/keepalived-config/check.ts'
 import { toReading } from '../../../lib/checks/keepalived-config/file/gather/remarks.ts'
-import { statementsOf } from '../../../lib/core/finding.ts'
-import { readFiles } from '../../../lib/parsers/keepalived/read-config.ts'
-import { success } from '../../../lib/probe/outcome.ts'
-import { check } from '../../../plugins/check_keepalived_config.ts'
+import { readFiles } from '../../../lib/checks/parsers/keepalived/read-config.ts'
+import { success } from '../../../lib/checks/probe/outcome.ts'
+import { statementsOf } from '../../../lib/plugin/result/finding.ts'
 import {
   configFiles,
   edit,

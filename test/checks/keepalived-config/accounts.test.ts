@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
+import { check } from '../../../lib/checks/keepalived-config/check.ts'
 import {
   accountsOf,
   type HasAccount,
   lintAccounts,
 } from '../../../lib/checks/keepalived-config/host/gather/accounts.ts'
-import { spellHint } from '../../../lib/core/action.ts'
-import { failure, type Outcome, success } from '../../../lib/probe/outcome.ts'
-import type { Probes } from '../../../lib/probe/probes.ts'
-import { run } from '../../../lib/runtime/run.ts'
-import { check } from '../../../plugins/check_keepalived_config.ts'
+import { failure, type Outcome, success } from '../../../lib/checks/probe/outcome.ts'
+import type { Probes } from '../../../lib/checks/probe/probes.ts'
+import { spellHint } from '../../../lib/plugin/result/action.ts'
+import { run } from '../../../lib/plugin/run/run.ts'
 import { within } from '../../support/deadline.ts'
 import { configFiles, goodConfig, mainPath, modelOf, probesOf } from '../../support/keepalived-config.ts'
 import { probesThatAnswer } from '../../support/probes.ts'

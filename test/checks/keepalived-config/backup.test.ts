@@ -4,7 +4,7 @@ import {
   compareBackup,
   compareWithBackup,
 } from '../../../lib/checks/keepalived-config/backup/gather.ts'
-import { success } from '../../../lib/probe/outcome.ts'
+import { success } from '../../../lib/checks/probe/outcome.ts'
 import { within } from '../../support/deadline.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
 

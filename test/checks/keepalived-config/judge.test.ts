@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { exitCodes } from '../../../lib/core/state.ts'
-import { success } from '../../../lib/probe/outcome.ts'
-import { run } from '../../../lib/runtime/run.ts'
-import { check } from '../../../plugins/check_keepalived_config.ts'
+import { check } from '../../../lib/checks/keepalived-config/check.ts'
+import { success } from '../../../lib/checks/probe/outcome.ts'
+import { exitCodes } from '../../../lib/plugin/result/state.ts'
+import { run } from '../../../lib/plugin/run/run.ts'
 import {
   configFiles,
   edit,

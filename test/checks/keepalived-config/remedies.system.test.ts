@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { expect, test, vi } from 'vitest'
-import { remediesOf } from '../../commands/explain/steps.ts'
+import { remediesOf } from '../../cluster/commands/explain/steps.ts'
 import type { Host } from '../../support/hosts/host.ts'
 import { isBound, makeLan, vips } from '../../support/lan.ts'
 import { need } from '../../support/need.ts'

@@ -5,8 +5,8 @@ import { expect, test } from 'vitest'
 import type { Remark } from '../../../lib/checks/keepalived-config/file/facts.ts'
 import { toRemarks } from '../../../lib/checks/keepalived-config/file/gather/remarks.ts'
 import { agreedKeywords } from '../../../lib/checks/keepalived-config/file/gather/rollout.ts'
-import { readFiles } from '../../../lib/parsers/keepalived/read-config.ts'
-import { explainedRules, remediesOf } from '../../commands/explain/steps.ts'
+import { readFiles } from '../../../lib/checks/parsers/keepalived/read-config.ts'
+import { explainedRules, remediesOf } from '../../cluster/commands/explain/steps.ts'
 import { configFiles } from '../../support/keepalived-config.ts'
 
 const instance = (name: string, ...lines: string[]): string =>
@@ -135,7 +135,7 @@ test.each(['ab$q7', 'ab$q', 'ab$q7-x'])('the hint for the password %s shows no p
 test.each(['config-not-loaded', 'virtual-server-missing', 'virtual-server-stray'])(
   'the advice of %s to load an edited file warns of two MASTERs',
   id => {
-    const hints = globSync(`${import.meta.dirname}/../*/wording.txt`)
+    const hints = globSync(`${import.meta.dirname}/../../{checks/*,cluster/lvs-failover}/wording.txt`)
       .flatMap(path => readFileSync(path, 'utf8').split(/^ +(?=(?:OK|WARNING|CRITICAL|UNKNOWN|advice)\b)/im))
       .filter(block => block.split(/\s/)[1] === id)
       .flatMap(block => block.match(/hint: .*systemctl reload keepalived/g) ?? [])
@@ -172,13 +172,14 @@ const withoutOrder: Readonly<Record<string, RegExp>> = {
 
 test('each hint and remedy of any check that names an agreed keyword warns of two MASTERs', () => {
   const keyword = new RegExp(`\\b(?:${agreedKeywords.join('|').replace('|version|', '|version [23]|')})\\b`)
-  const hints = globSync(`${import.meta.dirname}/../*/wording.txt`).flatMap(path =>
-    readFileSync(path, 'utf8')
-      .split(/^ +(?=(?:OK|WARNING|CRITICAL|UNKNOWN|advice)\b)/im)
-      .map(block => ({
-        rule: block.split(/\s/)[1] ?? '',
-        text: `${block.match(/^ +hint: (?!Compare ).*/gm)}`,
-      })),
+  const hints = globSync(`${import.meta.dirname}/../../{checks/*,cluster/lvs-failover}/wording.txt`).flatMap(
+    path =>
+      readFileSync(path, 'utf8')
+        .split(/^ +(?=(?:OK|WARNING|CRITICAL|UNKNOWN|advice)\b)/im)
+        .map(block => ({
+          rule: block.split(/\s/)[1] ?? '',
+          text: `${block.match(/^ +hint: (?!Compare ).*/gm)}`,
+        })),
   )
   const remedies = explainedRules.map(({ rule, remedy }) => ({
     rule,

@@ -7,9 +7,9 @@ import { hostRules } from '../../../lib/checks/keepalived-config/host/rules.ts'
 import { testRules } from '../../../lib/checks/keepalived-config/keepalived-test/rules.ts'
 import { differenceRules, peerRules } from '../../../lib/checks/keepalived-config/pair/rules.ts'
 import { rules } from '../../../lib/checks/keepalived-config/rules.ts'
-import { doorRules } from '../../../lib/runtime/door/rules.ts'
+import { doorRules } from '../../../lib/checks/runtime/door/rules.ts'
 
-const folder = fileURLToPath(new URL('../../../lib/parsers/keepalived/rules', import.meta.url))
+const folder = fileURLToPath(new URL('../../../lib/checks/parsers/keepalived/rules', import.meta.url))
 
 test('the check has the rules of every table, and no two rules have one name', async () => {
   const tables: Readonly<Record<string, unknown>>[] = [

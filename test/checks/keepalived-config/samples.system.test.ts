@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { world } from '../../../lib/runtime/real-probes.ts'
-import { run } from '../../../lib/runtime/run.ts'
-import { check } from '../../../plugins/check_keepalived_config.ts'
+import { check } from '../../../lib/checks/keepalived-config/check.ts'
+import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { run } from '../../../lib/plugin/run/run.ts'
 import { need } from '../../support/need.ts'
 import { samples } from '../../support/requirements.ts'
 

@@ -1,8 +1,8 @@
 /** What the check shows of a line with a typo, and which version of keepalived it assumes. */
 
 import { afterAll, expect, test } from 'vitest'
-import { world } from '../../../lib/runtime/real-probes.ts'
-import { runCheck } from '../../../plugins/index.ts'
+import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { runCheck } from '../../../lib/cluster/registry.ts'
 import { makeFolder } from '../../support/temporary.ts'
 
 const folder = makeFolder()

@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest'
+import { thisHost } from '../../../lib/checks/core/phrase.ts'
 import { hasUnicast, lintUnicast } from '../../../lib/checks/keepalived-config/host/gather/addresses.ts'
-import { spellHint } from '../../../lib/core/action.ts'
-import { say, thisHost } from '../../../lib/core/phrase.ts'
-import { parseInterfaces } from '../../../lib/parsers/host/parse-interfaces.ts'
-import { failure, success } from '../../../lib/probe/outcome.ts'
+import { parseInterfaces } from '../../../lib/checks/parsers/host/parse-interfaces.ts'
+import { failure, success } from '../../../lib/checks/probe/outcome.ts'
+import { spellHint } from '../../../lib/plugin/result/action.ts'
+import { say } from '../../../lib/plugin/result/phrase.ts'
 import { goodConfig, modelOf } from '../../support/keepalived-config.ts'
 
 function hostWith(...addresses: readonly string[]) {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import type { ConfigFiles } from '../../../lib/parsers/keepalived/sources.ts'
-import { success } from '../../../lib/probe/outcome.ts'
-import { parseOptions } from '../../../lib/runtime/cli/parse.ts'
-import { run } from '../../../lib/runtime/run.ts'
-import { check } from '../../../plugins/check_keepalived_config.ts'
+import { check } from '../../../lib/checks/keepalived-config/check.ts'
+import type { ConfigFiles } from '../../../lib/checks/parsers/keepalived/sources.ts'
+import { success } from '../../../lib/checks/probe/outcome.ts'
+import { parseOptions } from '../../../lib/plugin/options/parse.ts'
+import { run } from '../../../lib/plugin/run/run.ts'
 import { configFiles, goodConfig, mainPath, probesOf } from '../../support/keepalived-config.ts'
 
 async function readFirstLine(program: Partial<ConfigFiles>): Promise<string | undefined> {

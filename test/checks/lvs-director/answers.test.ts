@@ -5,7 +5,7 @@ import {
   findIdleStates,
   withoutQueued,
 } from '../../../lib/checks/lvs-director/path/gather/count-answers.ts'
-import { type Connection, keyOf, parseConnections } from '../../../lib/parsers/ipvs/connections.ts'
+import { type Connection, keyOf, parseConnections } from '../../../lib/checks/parsers/ipvs/connections.ts'
 
 const recorded = (name: string) =>
   parseConnections(readFileSync(new URL(`../../fixtures/connections/${name}.txt`, import.meta.url), 'utf8'))

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs'
+import { look } from '../../../lib/checks/core/action.ts'
 import type {
   DirectorFacts,
   ExpectedInstance,
@@ -10,15 +11,14 @@ import type { SettingsFacts } from '../../../lib/checks/lvs-director/ipvs/facts.
 import type { LogFacts } from '../../../lib/checks/lvs-director/log/facts.ts'
 import { digest } from '../../../lib/checks/lvs-director/log/gather.ts'
 import type { OwnVips, VipElsewhere } from '../../../lib/checks/lvs-director/roles/facts.ts'
-import { look } from '../../../lib/core/action.ts'
-import type { Tracker } from '../../../lib/parsers/keepalived/candidate.ts'
-import type { Trouble, VrrpState } from '../../../lib/parsers/log/event.ts'
-import { findTroubles } from '../../../lib/parsers/log/troubles.ts'
-import type { KeepalivedChild } from '../../../lib/probe/host/keepalived-process.ts'
-import type { Launch } from '../../../lib/probe/host/second-keepalived.ts'
-import { type Failure, failure, type Outcome, success } from '../../../lib/probe/outcome.ts'
-import { line } from '../../parsers/log/support.ts'
+import type { Tracker } from '../../../lib/checks/parsers/keepalived/candidate.ts'
+import type { Trouble, VrrpState } from '../../../lib/checks/parsers/log/event.ts'
+import { findTroubles } from '../../../lib/checks/parsers/log/troubles.ts'
+import type { KeepalivedChild } from '../../../lib/checks/probe/host/keepalived-process.ts'
+import type { Launch } from '../../../lib/checks/probe/host/second-keepalived.ts'
+import { type Failure, failure, type Outcome, success } from '../../../lib/checks/probe/outcome.ts'
 import { savedFacts } from '../../support/scenario.ts'
+import { line } from '../parsers/log/support.ts'
 
 /** Facts that a scenario may edit. */
 type Editable<T> = T extends Failure | Trouble

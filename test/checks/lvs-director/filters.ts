@@ -4,11 +4,11 @@ import type {
   BalancedService,
   PacketFilterFacts,
 } from '../../../lib/checks/lvs-director/packet-filter/facts.ts'
-import { parseIptablesSave } from '../../../lib/parsers/firewall/parse-iptables.ts'
-import { parseNftRuleset } from '../../../lib/parsers/firewall/parse-nft.ts'
-import type { Ruleset } from '../../../lib/parsers/firewall/ruleset.ts'
-import type { FirewallReading } from '../../../lib/probe/host/firewall-reading.ts'
-import { type Outcome, success } from '../../../lib/probe/outcome.ts'
+import { parseIptablesSave } from '../../../lib/checks/parsers/firewall/parse-iptables.ts'
+import { parseNftRuleset } from '../../../lib/checks/parsers/firewall/parse-nft.ts'
+import type { Ruleset } from '../../../lib/checks/parsers/firewall/ruleset.ts'
+import type { FirewallReading } from '../../../lib/checks/probe/host/firewall-reading.ts'
+import { type Outcome, success } from '../../../lib/checks/probe/outcome.ts'
 import { backup, type Edit, known, master, vip, vip6 } from './edits.ts'
 
 const direct = [{ address: '192.0.2.21', port: 80, checked: 80, method: 'DR' }] as const

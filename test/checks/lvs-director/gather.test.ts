@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
+import { check } from '../../../lib/checks/lvs-director/check.ts'
 import type { LocalFacts } from '../../../lib/checks/lvs-director/facts.ts'
-import { commonOptions } from '../../../lib/runtime/cli/common.ts'
-import { parseOptions } from '../../../lib/runtime/cli/parse.ts'
-import { check } from '../../../plugins/check_lvs_director.ts'
+import { commonOptions } from '../../../lib/plugin/options/common.ts'
+import { parseOptions } from '../../../lib/plugin/options/parse.ts'
 import { type Host, makeHost } from '../../support/drift.ts'
 
 const config = `

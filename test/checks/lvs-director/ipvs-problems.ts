@@ -1,6 +1,6 @@
-import type { Losses } from '../../../lib/checks/kernel/facts.ts'
 import type { ipvsRules } from '../../../lib/checks/lvs-director/ipvs/rules.ts'
-import { failure } from '../../../lib/probe/outcome.ts'
+import { failure } from '../../../lib/checks/probe/outcome.ts'
+import type { Losses } from '../../../lib/checks/shared/kernel/facts.ts'
 import {
   backup,
   changedConfig,

@@ -1,6 +1,6 @@
+import { fix, look } from '../../../lib/checks/core/action.ts'
 import type { logRules } from '../../../lib/checks/lvs-director/log/rules.ts'
-import { fix, look } from '../../../lib/core/action.ts'
-import { failure } from '../../../lib/probe/outcome.ts'
+import { failure } from '../../../lib/checks/probe/outcome.ts'
 import {
   day,
   died,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { run } from '../../../lib/runtime/run.ts'
-import { check } from '../../../plugins/check_lvs_director.ts'
+import { check } from '../../../lib/checks/lvs-director/check.ts'
+import { run } from '../../../lib/plugin/run/run.ts'
 import { parseOutput } from '../../support/output.ts'
 import { deafProbes } from '../../support/probes.ts'
 

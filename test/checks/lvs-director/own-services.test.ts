@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { selectOwnServices } from '../../../lib/checks/lvs-director/path/gather/path.ts'
 import type { PathRequest } from '../../../lib/checks/lvs-director/path/gather/request.ts'
-import { parseTable } from '../../../lib/parsers/ipvs/parse-table.ts'
-import type { Deadline } from '../../../lib/probe/deadline.ts'
+import { parseTable } from '../../../lib/checks/parsers/ipvs/parse-table.ts'
+import type { Deadline } from '../../../lib/plugin/run/deadline.ts'
 import { makeHost } from '../../support/drift.ts'
 import { kernel, webUp } from '../ipvs-drift/situations.ts'
 

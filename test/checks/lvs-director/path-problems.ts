@@ -7,7 +7,7 @@ import type {
   VmacSettings,
   WayFacts,
 } from '../../../lib/checks/lvs-director/path/facts.ts'
-import { failure, success } from '../../../lib/probe/outcome.ts'
+import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import {
   backup,
   type Edit,

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { PingReply } from '../../../lib/probe/net/ping.ts'
-import { failure, type Outcome, success } from '../../../lib/probe/outcome.ts'
-import { world } from '../../../lib/runtime/real-probes.ts'
-import { runCheck } from '../../../plugins/index.ts'
+import type { PingReply } from '../../../lib/checks/probe/net/ping.ts'
+import { failure, type Outcome, success } from '../../../lib/checks/probe/outcome.ts'
+import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { runCheck } from '../../../lib/cluster/registry.ts'
 import { behaviours, startTcp } from '../../support/tcp-server.ts'
 import { good, silent } from '../vip-ping/replies.ts'
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { pingServers } from '../../../lib/checks/lvs-director/path/gather/pings.ts'
-import type { Deadline } from '../../../lib/probe/deadline.ts'
-import type { PingReply, PingRequest } from '../../../lib/probe/net/ping.ts'
-import { success } from '../../../lib/probe/outcome.ts'
-import { askFairly, doubts } from '../../../lib/probe/overload.ts'
+import type { PingReply, PingRequest } from '../../../lib/checks/probe/net/ping.ts'
+import { success } from '../../../lib/checks/probe/outcome.ts'
+import { askFairly, doubts } from '../../../lib/checks/probe/overload.ts'
+import type { Deadline } from '../../../lib/plugin/run/deadline.ts'
 
 const deadline = { signal: new AbortController().signal, seconds: 10, elapsed: () => 0, today: () => 0 }
 const route = { network: '192.0.2.0/24', prefix: 24, device: 'eth0' }

@@ -1,6 +1,6 @@
 import type { DirectorFacts } from '../../../lib/checks/lvs-director/facts.ts'
 import { type DirectorRule, directorRules } from '../../../lib/checks/lvs-director/rules.ts'
-import type { State } from '../../../lib/core/state.ts'
+import type { State } from '../../../lib/plugin/result/state.ts'
 import type { Scenario, Scenarios } from '../../support/scenario.ts'
 import { daemonProblems } from './daemon-problems.ts'
 import { fromOutsideProblems } from './from-outside-problems.ts'

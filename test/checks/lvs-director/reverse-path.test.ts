@@ -1,14 +1,14 @@
 import { expect, test, vi } from 'vitest'
 import { findReversePathLoss } from '../../../lib/checks/lvs-director/path/gather/reverse-path.ts'
-import type { RouteEntry } from '../../../lib/parsers/host/route-table.ts'
-import type { Table } from '../../../lib/parsers/ipvs/table.ts'
-import { failure, success } from '../../../lib/probe/outcome.ts'
-import type { Probes } from '../../../lib/probe/probes.ts'
+import type { RouteEntry } from '../../../lib/checks/parsers/host/route-table.ts'
+import type { Table } from '../../../lib/checks/parsers/ipvs/table.ts'
+import { failure, success } from '../../../lib/checks/probe/outcome.ts'
+import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
 
 const clock = vi.hoisted(() => ({ step: 0, advance: (): void => undefined }))
-vi.mock('../../../lib/probe/pause.ts', () => ({ pause: async () => clock.advance() }))
+vi.mock('../../../lib/checks/probe/pause.ts', () => ({ pause: async () => clock.advance() }))
 
 /** What arrives in a tenth of a second: the packets of each interface, and how many of them rp_filter drops. */
 type Step = Readonly<Record<string, number>>

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import type { Connected } from '../../../lib/checks/connected-clients.ts'
+import { check } from '../../../lib/checks/lvs-director/check.ts'
 import type { DirectorFacts } from '../../../lib/checks/lvs-director/facts.ts'
 import type { RunningFacts } from '../../../lib/checks/lvs-director/running/facts.ts'
 import { countConnected } from '../../../lib/checks/lvs-director/running/gather.ts'
-import { levelOf, statementsOf } from '../../../lib/core/finding.ts'
-import { type Connection, selectNew } from '../../../lib/parsers/ipvs/connections.ts'
-import { parseTable } from '../../../lib/parsers/ipvs/parse-table.ts'
-import { check } from '../../../plugins/check_lvs_director.ts'
+import { type Connection, selectNew } from '../../../lib/checks/parsers/ipvs/connections.ts'
+import { parseTable } from '../../../lib/checks/parsers/ipvs/parse-table.ts'
+import type { Connected } from '../../../lib/checks/shared/connected-clients.ts'
+import { levelOf, statementsOf } from '../../../lib/plugin/result/finding.ts'
 import { judge } from '../../support/scenario.ts'
 import {
   backup,

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { findStoppedPrograms } from '../../../lib/checks/lvs-director/roles/gather/troubles.ts'
-import type { Script } from '../../../lib/parsers/keepalived/model.ts'
-import type { Trouble } from '../../../lib/parsers/log/event.ts'
-import { failure, success } from '../../../lib/probe/outcome.ts'
-import { startDeadline } from '../../../lib/runtime/clock.ts'
+import type { Script } from '../../../lib/checks/parsers/keepalived/model.ts'
+import type { Trouble } from '../../../lib/checks/parsers/log/event.ts'
+import { failure, success } from '../../../lib/checks/probe/outcome.ts'
+import { startDeadline } from '../../../lib/plugin/run/clock.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
 
 const missing = failure('missing', 'no such file')

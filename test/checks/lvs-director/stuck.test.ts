@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import type { ExpectedInstance } from '../../../lib/checks/lvs-director/facts.ts'
 import { digest } from '../../../lib/checks/lvs-director/log/gather.ts'
 import { findStuck } from '../../../lib/checks/lvs-director/roles/gather/troubles.ts'
-import { failure, success } from '../../../lib/probe/outcome.ts'
-import { line } from '../../parsers/log/support.ts'
+import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
+import { line } from '../parsers/log/support.ts'
 
 // The lines and the sockets are those of keepalived 2.2.7, after `ip link del eth0` and a new eth0.
 const created = [

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { digest } from '../../../lib/checks/lvs-director/log/gather.ts'
 import { addTrackedFiles } from '../../../lib/checks/lvs-director/log/tracked-files.ts'
-import type { Tracker } from '../../../lib/parsers/keepalived/candidate.ts'
-import { world } from '../../../lib/runtime/real-probes.ts'
-import { clock, timed } from '../../parsers/log/support.ts'
+import type { Tracker } from '../../../lib/checks/parsers/keepalived/candidate.ts'
+import { world } from '../../../lib/checks/runtime/real-probes.ts'
 import { makeFolder } from '../../support/temporary.ts'
+import { clock, timed } from '../parsers/log/support.ts'
 
 async function complete(content: string, about: Partial<Tracker>, ...texts: readonly string[]) {
   using folder = makeFolder()

@@ -4,7 +4,7 @@ import type { LocalFacts } from '../../../lib/checks/lvs-director/facts.ts'
 import type { DirectorOptions } from '../../../lib/checks/lvs-director/options.ts'
 import type { BalancedService } from '../../../lib/checks/lvs-director/packet-filter/facts.ts'
 import { judgePacketFilter } from '../../../lib/checks/lvs-director/packet-filter/judge/packet-filter.ts'
-import { spellHint } from '../../../lib/core/action.ts'
+import { spellHint } from '../../../lib/plugin/result/action.ts'
 import { vip, vip6 } from './edits.ts'
 import { filtered } from './filters.ts'
 

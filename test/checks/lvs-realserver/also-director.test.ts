@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { gatherOwnTable } from '../../../lib/checks/lvs-realserver/also-director/gather/gather.ts'
 import { listUnshared } from '../../../lib/checks/lvs-realserver/expected/targets.ts'
-import type { Interface } from '../../../lib/parsers/host/interface.ts'
-import type { DescribedVirtualServer } from '../../../lib/parsers/keepalived/configuration.ts'
+import type { Interface } from '../../../lib/checks/parsers/host/interface.ts'
+import type { DescribedVirtualServer } from '../../../lib/checks/parsers/keepalived/configuration.ts'
 import { within } from '../../support/deadline.ts'
 import { makeHost } from '../../support/drift.ts'
 

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { formatEndpoint } from '../../../lib/checks/core/endpoint.ts'
 import {
   type Named,
   targetLimit,
@@ -7,8 +8,7 @@ import {
 } from '../../../lib/checks/lvs-realserver/expected/targets.ts'
 import type { Target } from '../../../lib/checks/lvs-realserver/facts.ts'
 import type { ServicePort } from '../../../lib/checks/lvs-realserver/option-types.ts'
-import { formatEndpoint } from '../../../lib/core/endpoint.ts'
-import { readConfig } from '../../../lib/parsers/keepalived/read.ts'
+import { readConfig } from '../../../lib/checks/parsers/keepalived/read.ts'
 import { sourcesOf } from '../../support/config-sources.ts'
 
 const own = new Set(['192.0.2.21', '2001:db8::21'])

@@ -1,5 +1,5 @@
 import type { OwnVip } from '../../../lib/checks/lvs-realserver/facts.ts'
-import { failure, success } from '../../../lib/probe/outcome.ts'
+import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { type Edit, expectOnly, filterWith, known, listenOn, replace, scene, vip } from './edit-facts.ts'
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
+import { check } from '../../../lib/checks/lvs-realserver/check.ts'
 import { loadRanges, servicePort } from '../../../lib/checks/lvs-realserver/option-types.ts'
-import { failure } from '../../../lib/probe/outcome.ts'
-import type { Probes } from '../../../lib/probe/probes.ts'
-import { run } from '../../../lib/runtime/run.ts'
-import { check } from '../../../plugins/check_lvs_realserver.ts'
+import { failure } from '../../../lib/checks/probe/outcome.ts'
+import type { Probes } from '../../../lib/checks/probe/probes.ts'
+import { run } from '../../../lib/plugin/run/run.ts'
 import { parseOutput } from '../../support/output.ts'
 import { deafProbes } from '../../support/probes.ts'
 

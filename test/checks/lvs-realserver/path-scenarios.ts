@@ -1,5 +1,5 @@
 import type { PathFacts, Way } from '../../../lib/checks/lvs-realserver/path/facts.ts'
-import { failure, success } from '../../../lib/probe/outcome.ts'
+import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import {
   editAddress,

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import type { LocalFacts } from '../../../lib/checks/lvs-realserver/facts.ts'
 import { gatherRedirects } from '../../../lib/checks/lvs-realserver/redirect/gather/gather.ts'
-import { failure } from '../../../lib/probe/outcome.ts'
-import type { Probes } from '../../../lib/probe/probes.ts'
-import { startDeadline } from '../../../lib/runtime/clock.ts'
+import { failure } from '../../../lib/checks/probe/outcome.ts'
+import type { Probes } from '../../../lib/checks/probe/probes.ts'
+import { startDeadline } from '../../../lib/plugin/run/clock.ts'
 import { readRecording } from '../../lab/runner/recordings.ts'
 
 function readFacts(check: string): unknown {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { gatherSockets } from '../../../lib/checks/lvs-realserver/service/gather.ts'
-import { failure, success } from '../../../lib/probe/outcome.ts'
-import type { Probes } from '../../../lib/probe/probes.ts'
+import { failure, success } from '../../../lib/checks/probe/outcome.ts'
+import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { within } from '../../support/deadline.ts'
 import { deafProbes } from '../../support/probes.ts'
 

@@ -1,7 +1,7 @@
 import type { BackupFact } from '../../../lib/checks/keepalived-config/backup/facts.ts'
 import type { ScriptFacts } from '../../../lib/checks/lvs-realserver/facts.ts'
-import type { Flaw } from '../../../lib/parsers/host/boot/script-flaw.ts'
-import { failure, success } from '../../../lib/probe/outcome.ts'
+import type { Flaw } from '../../../lib/checks/parsers/host/script/script-flaw.ts'
+import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Scenario, Scenarios } from '../../support/scenario.ts'
 import { replace, scene, vip } from './edit-facts.ts'
 

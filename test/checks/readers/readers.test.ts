@@ -28,10 +28,13 @@ test('the damaged answer of an agent is refused, or keeps its problems', () => {
   expect(readAnswer(writeAnswer({ ...facts, reports: withoutProblems }))).toBeUndefined()
 })
 
-test('a new reader uses lib/probe/host/sources.ts', () => {
+test('a new reader uses lib/checks/probe/host/sources.ts', () => {
   const lib = join(import.meta.dirname, '../../../lib')
   const direct = /probes\s*\.(?:command|readFile|readFileStart)\(|\b(?:readTextFile|runPrivileged)\(/
-  const files = globSync('{checks,cluster,probe}/**/*.ts', { cwd: lib })
+  const files = globSync('{checks,cluster}/**/*.ts', {
+    cwd: lib,
+    exclude: ['checks/runtime', 'cluster/commands'],
+  })
   const found = files.filter(file => direct.test(readFileSync(join(lib, file), 'utf8')))
   expect(found.filter(file => !directReaders.includes(file))).toEqual([])
 })

@@ -1,6 +1,6 @@
 /** Runs on a host of the lab. Prints the Recording of the check that its arguments name, and then its result. */
-import { world } from '../../../lib/runtime/real-probes.ts'
-import { runCheck } from '../../../plugins/index.ts'
+import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { runCheck } from '../../../lib/cluster/registry.ts'
 import { encode, nameQuestion, routeProbes } from './recording.ts'
 
 const answers: Record<string, string[]> = {}

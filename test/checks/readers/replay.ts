@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
-import { failure, type Outcome } from '../../../lib/probe/outcome.ts'
-import { world } from '../../../lib/runtime/real-probes.ts'
-import { runCheck } from '../../../plugins/index.ts'
+import { failure, type Outcome } from '../../../lib/checks/probe/outcome.ts'
+import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { runCheck } from '../../../lib/cluster/registry.ts'
 import { decode, nameQuestion, type Recording, routeProbes } from './recording.ts'
 
 export interface Replayed {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
+import { success } from '../../../lib/checks/probe/outcome.ts'
+import type { Probes } from '../../../lib/checks/probe/probes.ts'
+import { world } from '../../../lib/checks/runtime/real-probes.ts'
 import type { ConflictOptions } from '../../../lib/checks/vip-conflict/options.ts'
 import { askForVip } from '../../../lib/checks/vip-conflict/requests/gather/ask.ts'
-import { success } from '../../../lib/probe/outcome.ts'
-import type { Probes } from '../../../lib/probe/probes.ts'
-import { world } from '../../../lib/runtime/real-probes.ts'
 import { within } from '../../support/deadline.ts'
 import { lvs2, onEth0, vip } from './lan.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { commonOptions } from '../../../lib/runtime/cli/common.ts'
-import { parseOptions } from '../../../lib/runtime/cli/parse.ts'
-import { check } from '../../../plugins/check_vip_conflict.ts'
+import { check } from '../../../lib/checks/vip-conflict/check.ts'
+import { commonOptions } from '../../../lib/plugin/options/common.ts'
+import { parseOptions } from '../../../lib/plugin/options/parse.ts'
 
 test.each([
   ['no VIP', [], '-H VIP'],

@@ -1,9 +1,8 @@
 import { describe, expect, test } from 'vitest'
+import { type Interface, ownMacsOf } from '../../../lib/checks/parsers/host/interface.ts'
+import type { Route } from '../../../lib/checks/parsers/host/route.ts'
+import { type Outcome, success } from '../../../lib/checks/probe/outcome.ts'
 import { choosePlace, findRouted } from '../../../lib/checks/vip-conflict/requests/gather/place.ts'
-import type { Interface } from '../../../lib/parsers/host/interface.ts'
-import { ownMacsOf } from '../../../lib/parsers/host/interface.ts'
-import type { Route } from '../../../lib/parsers/host/route.ts'
-import { type Outcome, success } from '../../../lib/probe/outcome.ts'
 import { onEth0, vip } from './lan.ts'
 import { bound, eth0, eth1, link, lo, loopback, noRoute, own, route, routed } from './places.ts'
 

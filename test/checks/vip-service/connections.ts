@@ -1,6 +1,6 @@
+import { look } from '../../../lib/checks/core/action.ts'
+import { failure } from '../../../lib/checks/probe/outcome.ts'
 import type { HttpAttempt } from '../../../lib/checks/vip-service/facts.ts'
-import { look } from '../../../lib/core/action.ts'
-import { failure } from '../../../lib/probe/outcome.ts'
 import type { Scenario } from '../../support/scenario.ts'
 import { page, status, vip } from './attempts.ts'
 

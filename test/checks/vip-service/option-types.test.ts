@@ -12,7 +12,7 @@ import {
   statusTexts,
   tlsVersion,
 } from '../../../lib/checks/vip-service/option-types.ts'
-import type { Kind } from '../../../lib/runtime/cli/option.ts'
+import type { Kind } from '../../../lib/plugin/options/option.ts'
 
 const from = (start: number, end = Number.POSITIVE_INFINITY) => ({ start, end, inside: false })
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
+import { check } from '../../../lib/checks/vip-service/check.ts'
 import { validateHttp } from '../../../lib/checks/vip-service/http/options.ts'
 import { validateTcp } from '../../../lib/checks/vip-service/tcp/options.ts'
-import { readCall } from '../../../lib/runtime/run.ts'
-import { check } from '../../../plugins/check_vip_service.ts'
+import { readCall } from '../../../lib/plugin/run/call.ts'
 import { httpGiven, tcpGiven } from '../../support/vip-service.ts'
 
 const order = /^-w .* -c$/

@@ -1,8 +1,8 @@
 import { makeOutlook } from '../../../lib/cluster/predict/outlook/outlook.ts'
 import { type Prediction, stateOf } from '../../../lib/cluster/predict/prediction.ts'
+import type { Finding } from '../../../lib/cluster/rules/findings.ts'
 import { listStretches } from '../../../lib/cluster/tell/words/stretches.ts'
 import { readMemory } from '../../../lib/cluster/wire/memory.ts'
-import type { Finding } from '../../../lib/core/finding.ts'
 import { listDecisions } from '../generated/distort.ts'
 import { questions, type Views } from './views.ts'
 

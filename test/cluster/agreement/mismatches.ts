@@ -5,8 +5,8 @@ import { hasMoved } from '../../../lib/cluster/predict/moves.ts'
 import { stateOf } from '../../../lib/cluster/predict/prediction.ts'
 import { roleNumbers } from '../../../lib/cluster/tell/metrics/families.ts'
 import { readMemory } from '../../../lib/cluster/wire/memory.ts'
-import { spell } from '../../../lib/core/phrase.ts'
-import { exitCodes, type State, worst } from '../../../lib/core/state.ts'
+import { spell } from '../../../lib/plugin/result/phrase.ts'
+import { exitCodes, type State, worst } from '../../../lib/plugin/result/state.ts'
 import { questions, type Views } from './views.ts'
 
 const states = Object.keys(exitCodes) as State[]

@@ -1,8 +1,8 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { failure, success } from '../../../lib/probe/outcome.ts'
-import type { Probes } from '../../../lib/probe/probes.ts'
-import { world } from '../../../lib/runtime/real-probes.ts'
+import { failure, success } from '../../../lib/checks/probe/outcome.ts'
+import type { Probes } from '../../../lib/checks/probe/probes.ts'
+import { world } from '../../../lib/checks/runtime/real-probes.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
 import { makeFolder } from '../../support/temporary.ts'
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
+import { readConfigOf } from '../../../lib/checks/parsers/keepalived/read.ts'
+import type { ConfigFiles, SourceFile } from '../../../lib/checks/parsers/keepalived/sources.ts'
 import { reuseDescription } from '../../../lib/cluster/agent/describe/reuse.ts'
 import type { Self } from '../../../lib/cluster/agent/describe/write-self.ts'
-import { readConfigOf } from '../../../lib/parsers/keepalived/read.ts'
-import type { ConfigFiles, SourceFile } from '../../../lib/parsers/keepalived/sources.ts'
 import { makeStore } from '../../support/probes.ts'
 
 function makeSelf({ text = 'auth_pass Kx7pass', included = '', version = '2.2.7', hostName = 'lvs1' }): Self {

@@ -1,10 +1,12 @@
+import { describeTarget } from '../../../lib/checks/runtime/target.ts'
 import { summarizeCertificates } from '../../../lib/cluster/agent/certificates.ts'
 import { summarize } from '../../../lib/cluster/agent/summarize.ts'
 import type { Report } from '../../../lib/cluster/wire/answer.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { readAnswer } from '../../../lib/cluster/wire/read-answer.ts'
 import { writeAnswer } from '../../../lib/cluster/wire/write-answer.ts'
-import { applyStates, describeTarget, readCall } from '../../../lib/runtime/run.ts'
+import { readCall } from '../../../lib/plugin/run/call.ts'
+import { applyStates } from '../../../lib/plugin/run/run.ts'
 import { checks } from '../../support/plan.ts'
 
 /** A look before anything is judged. A report without a check, such as agent-silent, stays as it was. */

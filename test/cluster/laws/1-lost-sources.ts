@@ -1,8 +1,8 @@
 /** Losing a source, or letting it grow old, never makes a claim stronger. If an alarm rested on it, the result is not a plain OK. */
 
 import { stateOf } from '../../../lib/cluster/predict/prediction.ts'
-import { spell } from '../../../lib/core/phrase.ts'
-import type { State } from '../../../lib/core/state.ts'
+import { spell } from '../../../lib/plugin/result/phrase.ts'
+import type { State } from '../../../lib/plugin/result/state.ts'
 import type { Law, Trial } from './support/law.ts'
 import { ageAnswers, listLosses } from './support/losses.ts'
 import { isAlarm, Output, readMail } from './support/output.ts'

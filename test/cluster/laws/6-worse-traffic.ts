@@ -1,8 +1,8 @@
 /** More failures or longer waits never lower the state. Each trial makes the traffic of the previous one worse. */
 
-import { type Stretch, slowMs, type Traffic } from '../../../lib/balancers/traffic/traffic.ts'
+import { type Stretch, slowMs, type Traffic } from '../../../lib/checks/balancers/traffic/traffic.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
-import type { State } from '../../../lib/core/state.ts'
+import type { State } from '../../../lib/plugin/result/state.ts'
 import type { Law } from './support/law.ts'
 import { Output } from './support/output.ts'
 

@@ -1,10 +1,10 @@
 /** A recorded pair with HAProxy, with made-up traffic for two websites. */
 import { readFileSync } from 'node:fs'
-import { publishPool } from '../../../lib/balancers/program.ts'
-import type { Traffic, TrafficSource } from '../../../lib/balancers/traffic/traffic.ts'
+import { publishPool } from '../../../lib/checks/balancers/program.ts'
+import type { Traffic, TrafficSource } from '../../../lib/checks/balancers/traffic/traffic.ts'
 import type { Report } from '../../../lib/cluster/wire/answer.ts'
 import type { DirectAnswer, Snapshot } from '../../../lib/cluster/wire/look.ts'
-import { makePool } from '../../balancers/trees.ts'
+import { makePool } from '../../checks/balancers/trees.ts'
 
 interface Course {
   readonly share?: number

@@ -1,5 +1,5 @@
 import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
-import type { State } from '../../../lib/core/state.ts'
+import type { State } from '../../../lib/plugin/result/state.ts'
 import { ask } from './support.ts'
 
 interface Service {

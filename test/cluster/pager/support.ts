@@ -1,9 +1,10 @@
+import { explainCommand } from '../../../lib/checks/core/program.ts'
+import { check } from '../../../lib/cluster/checks/lvs-cluster.ts'
 import { findPlannedHosts } from '../../../lib/cluster/look/planned-hosts.ts'
 import type { ClusterOptions } from '../../../lib/cluster/site/options/options.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
-import { renderText } from '../../../lib/core/render.ts'
-import { readCall } from '../../../lib/runtime/run.ts'
-import { check } from '../../../plugins/check_lvs_cluster.ts'
+import { renderText } from '../../../lib/plugin/output/render.ts'
+import { readCall } from '../../../lib/plugin/run/call.ts'
 import { healthy, reportOf, withReports } from '../support.ts'
 
 /** What check_lvs_cluster prints about these facts. `line` is its first line, without state and perfdata. */
@@ -12,7 +13,7 @@ export function ask(facts: Snapshot, ...words: readonly string[]) {
   if ('exitCode' in call) throw new Error(call.stdout)
   const planned = findPlannedHosts(call.values as unknown as ClusterOptions, facts)
   const finding = call.mode.judge({ ...facts, ...planned }, call.values)
-  const output = renderText(finding, { service: check.service, verbosity: 0, colour: false })
+  const output = renderText(finding, { service: check.service, verbosity: 0, colour: false, explainCommand })
   const [first = '', ...rest] = output.trimEnd().split('\n')
   const line = first.replace(/^.*? - | \| .*$/g, '')
   return { state: finding.state, output, line, rest, mail: [line, ...rest].join('\n') }

@@ -1,17 +1,17 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type Call, readCall, wordsOf } from '../../../lib/cluster/site/options/call.ts'
+import { check as ping } from '../../../lib/checks/vip-ping/check.ts'
+import { check as service } from '../../../lib/checks/vip-service/check.ts'
 import {
   icingaCommandName,
   icingaVariable,
   icingaVariables,
   nagiosCommandName,
-} from '../../../lib/commands/objects/write/command-names.ts'
-import { commonOptions } from '../../../lib/runtime/cli/common.ts'
-import type { Option } from '../../../lib/runtime/cli/option.ts'
-import { parseOptions } from '../../../lib/runtime/cli/parse.ts'
-import { check as ping } from '../../../plugins/check_vip_ping.ts'
-import { check as service } from '../../../plugins/check_vip_service.ts'
+} from '../../../lib/cluster/commands/objects/write/command-names.ts'
+import { type Call, readCall, wordsOf } from '../../../lib/cluster/site/options/call.ts'
+import { commonOptions } from '../../../lib/plugin/options/common.ts'
+import type { Option } from '../../../lib/plugin/options/option.ts'
+import { parseOptions } from '../../../lib/plugin/options/parse.ts'
 import { checks } from '../../support/contract.ts'
 
 const modes = checks.flatMap(check =>

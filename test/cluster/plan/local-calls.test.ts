@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
+import { renderFiles } from '../../../lib/cluster/commands/objects/write/render.ts'
 import { listBoundServices } from '../../../lib/cluster/site/plan/listeners.ts'
 import { narrowToStandbys } from '../../../lib/cluster/site/plan/local-calls.ts'
 import { makePlan } from '../../../lib/cluster/site/plan/make-plan.ts'
-import { renderFiles } from '../../../lib/commands/objects/write/render.ts'
 import { checks, siteOf, sourceOf } from '../../support/plan.ts'
 
 const vip = '192.0.2.10'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
+import { validatePlan } from '../../../lib/cluster/commands/objects/validate-plan.ts'
 import type { Plan, PlanService } from '../../../lib/cluster/site/plan/plan.ts'
-import { validatePlan } from '../../../lib/commands/objects/validate-plan.ts'
 import { directorConfig } from '../../lab/topologies/lvs/config.ts'
 import { addressOf } from '../../lab/topologies/lvs/network.ts'
 import { checks, pair, planOf, siteOf, sourceOf } from '../../support/plan.ts'

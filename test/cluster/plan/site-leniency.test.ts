@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
+import { validatePlan } from '../../../lib/cluster/commands/objects/validate-plan.ts'
 import { readSite, readSiteForChecks } from '../../../lib/cluster/site/file/read-site.ts'
 import { addSiteOptions } from '../../../lib/cluster/site/file/site-options.ts'
 import { commandOf } from '../../../lib/cluster/site/options/call.ts'
 import { makePlan } from '../../../lib/cluster/site/plan/make-plan.ts'
-import { validatePlan } from '../../../lib/commands/objects/validate-plan.ts'
 import { checks, siteOf, sourceOf } from '../../support/plan.ts'
 import { instance } from '../description/support.ts'
 

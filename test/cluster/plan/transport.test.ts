@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import type { Format, MetricsFormat } from '../../../lib/cluster/commands/objects/files.ts'
+import { renderFiles } from '../../../lib/cluster/commands/objects/write/render.ts'
 import { makePlan } from '../../../lib/cluster/site/plan/make-plan.ts'
-import type { Format, MetricsFormat } from '../../../lib/commands/objects/files.ts'
-import { renderFiles } from '../../../lib/commands/objects/write/render.ts'
 import { checks, pair, planOf, siteOf } from '../../support/plan.ts'
 
 const render = (format: Exclude<Format, MetricsFormat>, yaml: string): string =>

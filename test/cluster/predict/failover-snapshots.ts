@@ -1,9 +1,10 @@
 /** Snapshots of a pair with settings, before and after a failover. */
+
+import type { Setting } from '../../../lib/checks/core/setting.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { packSettings } from '../../../lib/cluster/wire/settings/pack.ts'
 import type { Section } from '../../../lib/cluster/wire/settings/schema.ts'
-import type { Setting } from '../../../lib/core/setting.ts'
-import { balancing, type Director, pair, stopped, vip } from '../../checks/lvs-failover/cluster.ts'
+import { balancing, type Director, pair, stopped, vip } from '../lvs-failover/cluster.ts'
 import { lookAt } from '../saved-looks.ts'
 
 export const start: number = new Date(2026, 2, 14, 12).getTime()

@@ -5,8 +5,8 @@ import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { writeSavedLook } from '../../../lib/cluster/wire/saved-look.ts'
 import { packSettings } from '../../../lib/cluster/wire/settings/pack.ts'
 import type { Section } from '../../../lib/cluster/wire/settings/schema.ts'
-import { stopped, vip } from '../../checks/lvs-failover/cluster.ts'
 import { askWhatIf } from '../../lab/runner/answers.ts'
+import { stopped, vip } from '../lvs-failover/cluster.ts'
 import {
   afterStop,
   config,

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
+import { failure } from '../../../lib/checks/probe/outcome.ts'
+import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { runWhatIf } from '../../../lib/cluster/commands/what-if/command.ts'
+import { registry as checks } from '../../../lib/cluster/registry.ts'
 import type { Report } from '../../../lib/cluster/wire/answer.ts'
-import { runWhatIf } from '../../../lib/commands/what-if/command.ts'
-import { failure } from '../../../lib/probe/outcome.ts'
-import { world } from '../../../lib/runtime/real-probes.ts'
-import { registry as checks } from '../../../plugins/index.ts'
-import { instance, pair, probesOf, siteFile, vip } from '../../checks/lvs-failover/cluster.ts'
 import { makeFolder } from '../../support/temporary.ts'
+import { instance, pair, probesOf, siteFile, vip } from '../lvs-failover/cluster.ts'
 import { reportOf } from '../support.ts'
 
 const services: string[] = [`TCP ${vip}:80`]

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { makeSection } from '../../../lib/cluster/agent/settings/section.ts'
 import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
-import type { Section } from '../../../lib/cluster/wire/settings/schema.ts'
 import {
   listAddressSettings,
   listLinkSettings,
   parseRouteSettings,
-} from '../../../lib/parsers/settings/network.ts'
+} from '../../../lib/cluster/parsers/settings/network.ts'
+import type { Section } from '../../../lib/cluster/wire/settings/schema.ts'
 import { healthy } from '../support.ts'
 import { readFilter, readKeepalived, section } from './support.ts'
 

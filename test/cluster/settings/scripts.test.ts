@@ -2,13 +2,13 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } 
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
+import { seenFrom } from '../../../lib/checks/probe/host/container.ts'
+import { failure } from '../../../lib/checks/probe/outcome.ts'
+import type { Probes } from '../../../lib/checks/probe/probes.ts'
+import { world } from '../../../lib/checks/runtime/real-probes.ts'
 import { sumScripts } from '../../../lib/cluster/agent/settings/scripts.ts'
-import { seenFrom } from '../../../lib/probe/host/container.ts'
-import { failure } from '../../../lib/probe/outcome.ts'
-import type { Probes } from '../../../lib/probe/probes.ts'
-import { world } from '../../../lib/runtime/real-probes.ts'
-import { instance } from '../../checks/lvs-failover/cluster.ts'
 import { modelOf } from '../description/support.ts'
+import { instance } from '../lvs-failover/cluster.ts'
 
 const text: string = '#!/bin/sh\n. /etc/default/role\nset_state\necho $1 >/etc/role\n'
 let root: string

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { chmodSync, mkdirSync, symlinkSync, truncateSync, utimesSync } from 'node:fs'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import type { State } from '../../../lib/core/state.ts'
+import type { State } from '../../../lib/plugin/result/state.ts'
 import * as configurations from '../../support/keepalived-config.ts'
 import { makeFolder, type TemporaryFolder } from '../../support/temporary.ts'
 import { anywhere, check, goodConfig } from './run-keepalived-config.ts'

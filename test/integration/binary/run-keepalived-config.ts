@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import { exitCodes } from '../../../lib/core/state.ts'
+import { exitCodes } from '../../../lib/plugin/result/state.ts'
 import { type RunOptions, runBinary } from '../../support/binary.ts'
 import * as configurations from '../../support/keepalived-config.ts'
 import { parseOutput } from '../../support/output.ts'

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { isDeepStrictEqual } from 'node:util'
 import { expect } from 'vitest'
-import { quoteWord } from '../../../lib/core/shell-word.ts'
+import { quoteWord } from '../../../lib/plugin/text/shell-word.ts'
 import type { Host } from '../../support/hosts/host.ts'
 import type { BootedHost } from '../../support/hosts/systemd.ts'
 import { until } from '../../support/until.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { describeReason } from '../../../lib/cluster/commands/status/output/data.ts'
 import type { View } from '../../../lib/cluster/wire/answer.ts'
 import { readAnswer } from '../../../lib/cluster/wire/read-answer.ts'
-import { describeReason } from '../../../lib/commands/status/output/data.ts'
 import { explainAll } from '../../cluster/diagnose.ts'
 import { reportOf } from '../../cluster/support.ts'
 import type { Host } from '../../support/hosts/host.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { sources } from '../../../lib/core/permissions.ts'
-import { registry } from '../../../plugins/index.ts'
+import type { sources } from '../../../lib/checks/core/permissions.ts'
+import { registry } from '../../../lib/cluster/registry.ts'
 import { type HostName, hosts, makeLan, vips } from '../../support/lan.ts'
 import { need } from '../../support/need.ts'
 import { allOptions, type Expected, expectVerdict, sceneNeeds } from '../../support/scene.ts'
@@ -8,7 +8,7 @@ import { ask, type Verdict } from '../../support/verdict.ts'
 import { startPair } from '../../support/vrrp.ts'
 
 type Sources = typeof sources
-/** The sources that every user may read, according to lib/core/permissions.ts and docs/reference/permissions.md. */
+/** The sources that every user may read, according to lib/checks/core/permissions.ts and docs/reference/permissions.md. */
 type OpenSource = { [Id in keyof Sources]: Sources[Id]['everybody'] extends true ? Id : never }[keyof Sources]
 
 const site = 'echo OK > /run/index.html; busybox httpd -p 80 -h /run'

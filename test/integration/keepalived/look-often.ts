@@ -3,11 +3,11 @@
  * All connections are real. But it starts neither ping nor ssh, because the agents would need ten times as long.
  */
 
-import { waitForClosing } from '../../../lib/probe/net/closing.ts'
-import { failure, success } from '../../../lib/probe/outcome.ts'
-import type { Probes } from '../../../lib/probe/probes.ts'
-import { world } from '../../../lib/runtime/real-probes.ts'
-import { runCheck } from '../../../plugins/index.ts'
+import { waitForClosing } from '../../../lib/checks/probe/net/closing.ts'
+import { failure, success } from '../../../lib/checks/probe/outcome.ts'
+import type { Probes } from '../../../lib/checks/probe/probes.ts'
+import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { runCheck } from '../../../lib/cluster/registry.ts'
 import { good } from '../../checks/vip-ping/replies.ts'
 
 const atOnce = 4

@@ -1,7 +1,7 @@
 import { chmodSync, readFileSync, writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { renderFiles } from '../../../lib/cluster/commands/objects/write/render.ts'
 import { makePlan } from '../../../lib/cluster/site/plan/make-plan.ts'
-import { renderFiles } from '../../../lib/commands/objects/write/render.ts'
 import { type Run, runBinary } from '../../support/binary.ts'
 import type { Host } from '../../support/hosts/host.ts'
 import { makeHost } from '../../support/hosts/namespaces.ts'

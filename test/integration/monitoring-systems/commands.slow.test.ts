@@ -2,17 +2,21 @@ import { copyFileSync, readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { type Call, wordsOf } from '../../../lib/cluster/site/options/call.ts'
-import { readDescription } from '../../../lib/cluster/wire/description/read.ts'
-import { readAnswer } from '../../../lib/cluster/wire/read-answer.ts'
+import type { Check } from '../../../lib/checks/runtime/check.ts'
 import {
   icingaCommandName,
   icingaVariables,
   nagiosCommandName,
-} from '../../../lib/commands/objects/write/command-names.ts'
-import { icingaString, macroFree, nagiosArgument } from '../../../lib/commands/objects/write/escape.ts'
-import type { Check } from '../../../lib/runtime/check.ts'
-import { registry } from '../../../plugins/index.ts'
+} from '../../../lib/cluster/commands/objects/write/command-names.ts'
+import {
+  icingaString,
+  macroFree,
+  nagiosArgument,
+} from '../../../lib/cluster/commands/objects/write/escape.ts'
+import { registry } from '../../../lib/cluster/registry.ts'
+import { type Call, wordsOf } from '../../../lib/cluster/site/options/call.ts'
+import { readDescription } from '../../../lib/cluster/wire/description/read.ts'
+import { readAnswer } from '../../../lib/cluster/wire/read-answer.ts'
 import { makeHost } from '../../support/hosts/namespaces.ts'
 import { type Site, startSite } from '../../support/http-server.ts'
 import { need } from '../../support/need.ts'

@@ -8,7 +8,7 @@ import {
   nagiosArgument,
   nrpeLine,
   nrpeLineBytes,
-} from '../../../lib/commands/objects/write/escape.ts'
+} from '../../../lib/cluster/commands/objects/write/escape.ts'
 import { need } from '../../support/need.ts'
 import { makeFolder, type TemporaryFolder } from '../../support/temporary.ts'
 import { startIcinga } from './icinga.ts'

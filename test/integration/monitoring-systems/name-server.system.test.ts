@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { renderFiles } from '../../../lib/commands/objects/write/render.ts'
+import { renderFiles } from '../../../lib/cluster/commands/objects/write/render.ts'
 import { hosts, makeLan, vips } from '../../support/lan.ts'
 import { need } from '../../support/need.ts'
 import { checks, planOf, siteOf, sourceOf } from '../../support/plan.ts'

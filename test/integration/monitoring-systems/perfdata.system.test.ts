@@ -6,7 +6,7 @@ import {
   macroFree,
   nagiosArgument,
   nrpeLine,
-} from '../../../lib/commands/objects/write/escape.ts'
+} from '../../../lib/cluster/commands/objects/write/escape.ts'
 import { type Site, startSite } from '../../support/http-server.ts'
 import { need } from '../../support/need.ts'
 import { parseOutput } from '../../support/output.ts'

@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs'
-import { overload } from '../../../lib/probe/overload.ts'
+import { overload } from '../../../lib/plugin/run/overload.ts'
 import type { Host } from '../../support/hosts/host.ts'
 import { builtChecks } from '../monitoring-systems/nagios.ts'
 import { type Question, questions } from './events.ts'

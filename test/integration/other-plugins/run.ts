@@ -1,4 +1,4 @@
-import { runCheck } from '../../../plugins/index.ts'
+import { runCheck } from '../../../lib/cluster/registry.ts'
 import { type Run, runBinary, runProgram } from '../../support/binary.ts'
 import type { Host } from '../../support/hosts/host.ts'
 import { makeHost } from '../../support/hosts/namespaces.ts'

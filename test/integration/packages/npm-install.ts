@@ -3,8 +3,8 @@ import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect } from 'vitest'
+import { registry } from '../../../lib/cluster/registry.ts'
 import manifest from '../../../package.json' with { type: 'json' }
-import { registry } from '../../../plugins/index.ts'
 import { root as project } from '../../../scripts/build/bundle.ts'
 import { type BareHost, makeBareHost } from '../../support/bare-host.ts'
 import { npmFolder, type npmVersions } from '../../support/npm-downloads.ts'

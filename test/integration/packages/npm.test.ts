@@ -2,8 +2,8 @@ import { chmodSync, cpSync, mkdirSync } from 'node:fs'
 import { machine } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { registry } from '../../../lib/cluster/registry.ts'
 import manifest from '../../../package.json' with { type: 'json' }
-import { registry } from '../../../plugins/index.ts'
 import { runProgram } from '../../support/binary.ts'
 import { makeFolder } from '../../support/temporary.ts'
 

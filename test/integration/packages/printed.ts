@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect } from 'vitest'
-import { registry } from '../../../plugins/index.ts'
+import { registry } from '../../../lib/cluster/registry.ts'
 import { root as project } from '../../../scripts/build/bundle.ts'
 import type { BareHost } from '../../support/bare-host.ts'
 import { type Run, runProgram } from '../../support/binary.ts'

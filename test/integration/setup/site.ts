@@ -1,7 +1,7 @@
 /** A pair of unlike directors, and two monitoring hosts. Nothing of ours is installed. */
 import { copyFileSync, writeFileSync } from 'node:fs'
 import { basename } from 'node:path'
-import { quoteWord } from '../../../lib/core/shell-word.ts'
+import { quoteWord } from '../../../lib/plugin/text/shell-word.ts'
 import { password } from '../../docs/admin.ts'
 import { icinga, type MonitoringSystem, nagios } from '../../docs/monitoring-system.ts'
 import { useCheapKeyExchange } from '../../support/booted-ssh.ts'

@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { troubleKinds } from '../../../lib/parsers/log/troubles.ts'
+import { troubleKinds } from '../../../lib/checks/parsers/log/troubles.ts'
 import { explainAll } from '../../cluster/diagnose.ts'
 import { bySweep } from '../../support/sweep.ts'
 import { chooseScenarios, loadScenarios } from '../runner/catalog.ts'
@@ -22,7 +22,7 @@ test.each([
 })
 
 function listKindsOfJudges(): string[] {
-  const files: string[] = globSync(`${import.meta.dirname}/../../checks/*/fixes.txt`)
+  const files: string[] = globSync(`${import.meta.dirname}/../../{checks/*,cluster/lvs-failover}/fixes.txt`)
   expect(files).not.toEqual([])
   return files.flatMap(file => readFileSync(file, 'utf8').match(/^[^#\n].*/gm) ?? [])
 }

@@ -12,11 +12,11 @@
 import { readFileSync, writeFileSync, writeSync } from 'node:fs'
 import { Socket } from 'node:net'
 import { createInterface } from 'node:readline'
+import { parts } from '../../../lib/checks/registry.ts'
+import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { runStatus } from '../../../lib/cluster/commands/status/command.ts'
+import { runCheck } from '../../../lib/cluster/registry.ts'
 import { siteFolder } from '../../../lib/cluster/site/file/site-folder.ts'
-import { runStatus } from '../../../lib/commands/status/command.ts'
-import { world } from '../../../lib/runtime/real-probes.ts'
-import { runCheck } from '../../../plugins/index.ts'
-import { parts } from '../../../plugins/parts.ts'
 import { waitForDirector } from './director.ts'
 
 // The shims are for this process only, not for its children: see fork.c and clock.c.

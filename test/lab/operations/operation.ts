@@ -1,4 +1,4 @@
-import type { State } from '../../../lib/core/state.ts'
+import type { State } from '../../../lib/plugin/result/state.ts'
 import type { Change } from '../topologies/lvs/changes.ts'
 import type { Step } from '../topologies/lvs/cluster.ts'
 import type { HostName } from '../topologies/lvs/network.ts'

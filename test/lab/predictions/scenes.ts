@@ -3,7 +3,7 @@ import { assess } from '../../../lib/cluster/predict/assess.ts'
 import { predictStop } from '../../../lib/cluster/predict/planned-work.ts'
 import type { Prediction } from '../../../lib/cluster/predict/prediction.ts'
 import { predictServerFailure, predictServerStop } from '../../../lib/cluster/predict/services/server.ts'
-import type { State } from '../../../lib/core/state.ts'
+import type { State } from '../../../lib/plugin/result/state.ts'
 import { type Change, load, remove, stopKeepalived } from '../topologies/lvs/changes.ts'
 import {
   awaitDirector,

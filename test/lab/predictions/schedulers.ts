@@ -1,11 +1,11 @@
 /** One real server dies in virtual servers with all schedulers, and with all ways to get weight 0. Real clients judge the model. */
 
 import { readFileSync } from 'node:fs'
+import { findScheduler, schedulers } from '../../../lib/checks/parsers/ipvs/schedulers.ts'
+import type { Director } from '../../../lib/checks/simulation/situation.ts'
 import { judgeSchedulers } from '../../../lib/cluster/predict/services/schedulers.ts'
-import { findScheduler, schedulers } from '../../../lib/parsers/ipvs/schedulers.ts'
-import { loseServer } from '../../../lib/simulation/ipvs/lose-server.ts'
-import { poolsOf } from '../../../lib/simulation/ipvs/pool.ts'
-import type { Director } from '../../../lib/simulation/situation.ts'
+import { loseServer } from '../../../lib/cluster/simulation/ipvs/lose-server.ts'
+import { poolsOf } from '../../../lib/cluster/simulation/ipvs/pool.ts'
 import { pause, perform } from '../runner/work.ts'
 import { load, stopKeepalived } from '../topologies/lvs/changes.ts'
 import { awaitDirector, type Cluster, isMaster, write } from '../topologies/lvs/cluster.ts'

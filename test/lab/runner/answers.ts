@@ -1,15 +1,19 @@
 /** What today's code answers for the facts and looks of a recording. It asks no host. */
+
+import { success } from '../../../lib/checks/probe/outcome.ts'
+import { parts } from '../../../lib/checks/registry.ts'
+import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { makeStatus } from '../../../lib/cluster/commands/status/output/status.ts'
+import { renderStatus } from '../../../lib/cluster/commands/status/output/text.ts'
+import { runWhatIf } from '../../../lib/cluster/commands/what-if/command.ts'
+import { registry } from '../../../lib/cluster/registry.ts'
+import type { Finding } from '../../../lib/cluster/rules/findings.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
-import { makeStatus } from '../../../lib/commands/status/output/status.ts'
-import { renderStatus } from '../../../lib/commands/status/output/text.ts'
-import { runWhatIf } from '../../../lib/commands/what-if/command.ts'
-import type { Finding } from '../../../lib/core/finding.ts'
-import { type PublishedFinding, publish, renderText } from '../../../lib/core/render.ts'
-import { success } from '../../../lib/probe/outcome.ts'
-import { world } from '../../../lib/runtime/real-probes.ts'
-import { applyStates, present, readCall } from '../../../lib/runtime/run.ts'
-import { registry } from '../../../plugins/index.ts'
-import { parts } from '../../../plugins/parts.ts'
+import { publish, renderText } from '../../../lib/plugin/output/render.ts'
+import { readCall } from '../../../lib/plugin/run/call.ts'
+import { present } from '../../../lib/plugin/run/present.ts'
+import { applyStates } from '../../../lib/plugin/run/run.ts'
+import type { PublishedFinding } from '../../support/published.ts'
 import type { Answer, Clients, Recording } from './recordings.ts'
 
 /** The recording with today's answers of the single checks. */
@@ -25,11 +29,11 @@ export async function judgeAgain(recorded: Answer): Promise<Answer & { readonly 
   const call = check && readCall(check, words)
   if (call === undefined || 'exitCode' in call) throw new Error(`invalid call: ${recorded.words.join(' ')}`)
   if (recorded.facts === undefined) return { ...recorded, text: `${recorded.finding.text}\n` }
-  const judged: Finding = applyStates(call, call.mode.judge(recorded.facts, call.values))
+  const judged = applyStates(call, call.mode.judge(recorded.facts, call.values)) as Finding
   const finding: Finding = { ...judged, unchecked: recorded.finding.unchecked }
   return {
     ...recorded,
-    finding: publish(finding),
+    finding: publish(finding) as PublishedFinding,
     text: present(call, { finding }).stdout,
   }
 }

@@ -3,8 +3,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { NextStep } from '../../../lib/cluster/tell/words/steps.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
-import { quoteWord } from '../../../lib/core/shell-word.ts'
-import { cleanCommand } from '../../../lib/core/show-command.ts'
+import { cleanCommand } from '../../../lib/plugin/output/show-command.ts'
+import { quoteWord } from '../../../lib/plugin/text/shell-word.ts'
 import { diagnose, explainAll } from '../../cluster/diagnose.ts'
 import type { Run } from '../../support/binary.ts'
 

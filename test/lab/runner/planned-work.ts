@@ -1,5 +1,5 @@
 /** Watches planned work while it runs. It may only cause the declared transients. */
-import type { State } from '../../../lib/core/state.ts'
+import type { State } from '../../../lib/plugin/result/state.ts'
 import { diagnoseFaults } from '../../cluster/diagnose.ts'
 import { readVerdict } from '../../support/verdict.ts'
 import { showFinding, showStatus } from './answers.ts'

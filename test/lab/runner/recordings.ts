@@ -1,7 +1,8 @@
 /** What a scenario has shown. Each folder of test/scenarios/ keeps that in one file, and `npm test` judges it again. */
+
 import { existsSync } from 'node:fs'
 import { posix } from 'node:path'
-import type { PublishedFinding } from '../../../lib/core/render.ts'
+import type { PublishedFinding } from '../../support/published.ts'
 import type { Followed } from './follow.ts'
 import { readTexts, writeTexts } from './look-files.ts'
 

@@ -1,5 +1,5 @@
 /** The format of the files in test/scenarios/. */
-import type { State } from '../../../lib/core/state.ts'
+import type { State } from '../../../lib/plugin/result/state.ts'
 import type { Reader } from './follow.ts'
 import type { Verdict } from './predictions.ts'
 import type { Topology } from './topology.ts'

@@ -1,6 +1,6 @@
 /** Compares the course that the model has predicted with that which the kernels have seen. */
-import type { Seconds } from '../../../lib/simulation/situation.ts'
-import type { VipCourse } from '../../../lib/simulation/vrrp/course.ts'
+import type { Seconds } from '../../../lib/checks/simulation/situation.ts'
+import type { VipCourse } from '../../../lib/checks/simulation/vrrp/course.ts'
 import type { Binding } from './testbed.ts'
 
 export interface Window {

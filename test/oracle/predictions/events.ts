@@ -1,6 +1,6 @@
 /** Chooses what happens next. */
-import type { Event, Tracked } from '../../../lib/simulation/situation.ts'
-import { keyOf, listTracked } from '../../../lib/simulation/vrrp/trackers.ts'
+import type { Event, Tracked } from '../../../lib/checks/simulation/situation.ts'
+import { keyOf, listTracked } from '../../../lib/checks/simulation/vrrp/trackers.ts'
 import type { Cluster, Setting } from './cluster.ts'
 import { edit } from './edits.ts'
 import { locateVip } from './render.ts'

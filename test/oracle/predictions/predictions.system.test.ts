@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { isNewer } from '../../../lib/parsers/keepalived/version.ts'
-import type { Event } from '../../../lib/simulation/situation.ts'
+import { isNewer } from '../../../lib/checks/parsers/keepalived/version.ts'
+import type { Event } from '../../../lib/checks/simulation/situation.ts'
 import { need } from '../../support/need.ts'
 import type { Cluster, Instance, Part } from './cluster.ts'
 import { makeRandom } from './random.ts'

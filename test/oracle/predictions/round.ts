@@ -1,8 +1,8 @@
 /** One event for each cluster of a stage: predict, let it happen, compare. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Event, Situation } from '../../../lib/simulation/situation.ts'
-import type { VipCourse } from '../../../lib/simulation/vrrp/course.ts'
-import { play } from '../../../lib/simulation/vrrp/play.ts'
+import type { Event, Situation } from '../../../lib/checks/simulation/situation.ts'
+import type { VipCourse } from '../../../lib/checks/simulation/vrrp/course.ts'
+import { play } from '../../../lib/checks/simulation/vrrp/play.ts'
 import type { Cluster } from './cluster.ts'
 import { compare, type Observed, observe } from './compare.ts'
 import type { Case } from './events.ts'

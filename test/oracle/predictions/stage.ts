@@ -1,9 +1,9 @@
 /** A testbed with its clusters. It keeps the situation that the agents would report, and makes events happen. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { DescribedModel } from '../../../lib/parsers/keepalived/configuration.ts'
-import { readConfig } from '../../../lib/parsers/keepalived/read.ts'
-import type { Director, Event, Situation, Tracked } from '../../../lib/simulation/situation.ts'
-import { findTrackers, keyOf } from '../../../lib/simulation/vrrp/trackers.ts'
+import type { DescribedModel } from '../../../lib/checks/parsers/keepalived/configuration.ts'
+import { readConfig } from '../../../lib/checks/parsers/keepalived/read.ts'
+import type { Director, Event, Situation, Tracked } from '../../../lib/checks/simulation/situation.ts'
+import { findTrackers, keyOf } from '../../../lib/checks/simulation/vrrp/trackers.ts'
 import { sourcesOf } from '../../support/config-sources.ts'
 import type { Cluster } from './cluster.ts'
 import type { Random } from './random.ts'

@@ -1,7 +1,7 @@
 /** The forms of `what-if --reboot` that need Debian's kernel. guest/forms.sh sets them up, and a reboot judges the agent. */
 import assert from 'node:assert/strict'
 import { type BootFact, readBootAnswer } from '../../../lib/cluster/wire/boot.ts'
-import { quoteWord } from '../../../lib/core/shell-word.ts'
+import { quoteWord } from '../../../lib/plugin/text/shell-word.ts'
 import type { Host } from '../../support/hosts/host.ts'
 import { kernel, type QemuHost } from '../../support/hosts/kernel.ts'
 import { Network } from '../../support/hosts/network.ts'

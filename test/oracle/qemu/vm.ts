@@ -9,14 +9,15 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { statementsOf, worstFirst } from '../../../lib/core/finding.ts'
-import { quoteWord } from '../../../lib/core/shell-word.ts'
+import { statementsOf, worstFirst } from '../../../lib/plugin/result/finding.ts'
+import { quoteWord } from '../../../lib/plugin/text/shell-word.ts'
 import { bundleRecorder } from '../../checks/readers/bundle.ts'
 import { type Recording, writeRecordings } from '../../checks/readers/recording.ts'
 import type { Host } from '../../support/hosts/host.ts'
 import { kernel } from '../../support/hosts/kernel.ts'
 import { Network } from '../../support/hosts/network.ts'
 import { bootQemu } from '../../support/hosts/qemu.ts'
+import type { PublishedFinding } from '../../support/published.ts'
 import { testBoot } from './boot.ts'
 import { downloadDebian, makeDisk } from './disk.ts'
 import { plan } from './plan.ts'
@@ -79,7 +80,9 @@ async function check(title: Title): Promise<string[]> {
     recordings.set(title, { ...JSON.parse(json), now: [now] })
   }
   // Without a terminal, the text lacks some commands.
-  const { finding } = JSON.parse((await host.run([...call.split(' '), '--output', 'json'])).stdout)
+  const { finding }: { finding: PublishedFinding } = JSON.parse(
+    (await host.run([...call.split(' '), '--output', 'json'])).stdout,
+  )
   const problems = worstFirst(statementsOf(finding)).filter(({ state }) => state !== 'OK')
   return problems.flatMap(({ actions = [] }) => actions.flatMap(({ command }) => command ?? []))
 }

@@ -1,11 +1,11 @@
 /** Compares our reading of a rules file with what ipvsadm-restore has loaded. */
 
-import { formatEndpoint } from '../../../lib/core/endpoint.ts'
-import { formatService } from '../../../lib/core/service.ts'
-import { parseServices } from '../../../lib/parsers/host/services.ts'
-import { parseThresholds } from '../../../lib/parsers/ipvs/limits.ts'
-import { LookupError, parseRulesFile, type RulesHost } from '../../../lib/parsers/ipvs/rules-file.ts'
-import type { TableServer, TableService } from '../../../lib/parsers/ipvs/table.ts'
+import { formatEndpoint } from '../../../lib/checks/core/endpoint.ts'
+import { formatService } from '../../../lib/checks/core/service.ts'
+import { parseServices } from '../../../lib/checks/parsers/host/services.ts'
+import { parseThresholds } from '../../../lib/checks/parsers/ipvs/limits.ts'
+import { LookupError, parseRulesFile, type RulesHost } from '../../../lib/checks/parsers/ipvs/rules-file.ts'
+import type { TableServer, TableService } from '../../../lib/checks/parsers/ipvs/table.ts'
 import { hosts, services } from './generate.ts'
 import type { Loaded } from './load.ts'
 

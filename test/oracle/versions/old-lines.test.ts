@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { LogLine } from '../../../lib/parsers/log/event.ts'
-import { followRoles } from '../../../lib/parsers/log/role-history.ts'
-import { findServerChanges } from '../../../lib/parsers/log/server-changes.ts'
-import { findTroubles } from '../../../lib/parsers/log/troubles.ts'
+import type { LogLine } from '../../../lib/checks/parsers/log/event.ts'
+import { followRoles } from '../../../lib/checks/parsers/log/role-history.ts'
+import { findServerChanges } from '../../../lib/checks/parsers/log/server-changes.ts'
+import { findTroubles } from '../../../lib/checks/parsers/log/troubles.ts'
 
 /** Lines that no recording contains. Those of 1.3 are from the source of 1.3.5. */
 function toLines(...texts: readonly string[]): LogLine[] {

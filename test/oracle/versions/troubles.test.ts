@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { isNewer } from '../../../lib/parsers/keepalived/version.ts'
-import { findTroubles } from '../../../lib/parsers/log/troubles.ts'
+import { isNewer } from '../../../lib/checks/parsers/keepalived/version.ts'
+import { findTroubles } from '../../../lib/checks/parsers/log/troubles.ts'
 import { healthChecks } from './health-checks.ts'
 import { linesOf, scenesOf, versions } from './logs.ts'
 import type { Who } from './scene.ts'

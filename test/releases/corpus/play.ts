@@ -3,16 +3,16 @@
 import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { connect, createServer } from 'node:net'
+import type { Probes } from '../../../lib/checks/probe/probes.ts'
+import { Turns } from '../../../lib/checks/probe/turns.ts'
+import { parts } from '../../../lib/checks/registry.ts'
+import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { explain } from '../../../lib/cluster/commands/explain/explain.ts'
+import { runObjects } from '../../../lib/cluster/commands/objects/objects.ts'
+import { runStatus } from '../../../lib/cluster/commands/status/command.ts'
+import { registry, runCheck } from '../../../lib/cluster/registry.ts'
 import { siteFolder } from '../../../lib/cluster/site/file/site-folder.ts'
-import { explain } from '../../../lib/commands/explain/explain.ts'
-import { runObjects } from '../../../lib/commands/objects/objects.ts'
-import { runStatus } from '../../../lib/commands/status/command.ts'
-import { splitWords } from '../../../lib/core/shell-word.ts'
-import type { Probes } from '../../../lib/probe/probes.ts'
-import { Turns } from '../../../lib/probe/turns.ts'
-import { world } from '../../../lib/runtime/real-probes.ts'
-import { registry, runCheck } from '../../../plugins/index.ts'
-import { parts } from '../../../plugins/parts.ts'
+import { splitWords } from '../../../lib/plugin/text/shell-word.ts'
 import { runProgram } from '../../support/binary.ts'
 import type { Entry, Played } from './corpus.ts'
 
@@ -39,7 +39,7 @@ const sharing: Probes = {
   command: (name, argv, deadline) => askOnce([name, argv], () => world.command(name, argv, deadline)),
 }
 
-/** Does what plugins/lvs-checks.ts does, which would end this process. */
+/** Does what lib/cluster/program.ts does, which would end this process. */
 async function runSources(words: readonly string[]): Promise<Ended> {
   const [first, ...rest] = words
   const { signal } = new AbortController()

@@ -1,10 +1,10 @@
 /** Records the state directory after events that the recorded hosts have not had: an alarm about real clients, and a failover. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
+import { version } from '../../../lib/checks/version.ts'
 import { handoverLine } from '../../../lib/cluster/wire/handover.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { writeSavedLook } from '../../../lib/cluster/wire/saved-look.ts'
-import { version } from '../../../lib/runtime/version.ts'
 import { playRun } from '../../cluster/next-run.ts'
 import { Monitor } from '../../cluster/pager/monitor.ts'
 import { findHandover } from '../../cluster/pager/support.ts'

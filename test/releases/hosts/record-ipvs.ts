@@ -1,8 +1,8 @@
 /** A cluster with IPVS and an old NRPE, in which one real server is slow. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { readerStore } from '../../../lib/core/door.ts'
-import { systemFolder } from '../../../lib/probe/files/store.ts'
+import { readerStore } from '../../../lib/checks/core/door.ts'
+import { systemFolder } from '../../../lib/checks/probe/files/store.ts'
 import { bootGuest } from '../../lab/machine/guest.ts'
 import { perform } from '../../lab/runner/work.ts'
 import { write } from '../../lab/topologies/lvs/cluster.ts'

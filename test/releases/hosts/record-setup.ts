@@ -1,10 +1,10 @@
 /** `lvs-checks setup` on booted hosts with Icinga 2. Then the cluster gets all that makes the checks store further kinds of files. */
 import { appendFileSync, copyFileSync, existsSync, globSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { doorSettings, readerStore } from '../../../lib/checks/core/door.ts'
+import { missingProgramsFile } from '../../../lib/checks/core/missing-programs.ts'
+import { systemFolder } from '../../../lib/checks/probe/files/store.ts'
 import { setupFolder } from '../../../lib/cluster/site/file/ssh-login.ts'
-import { doorSettings, readerStore } from '../../../lib/core/door.ts'
-import { missingProgramsFile } from '../../../lib/core/missing-programs.ts'
-import { systemFolder } from '../../../lib/probe/files/store.ts'
 import { backEndFolder } from '../../support/back-end-files.ts'
 import { makeHostPackage } from '../../support/host-package.ts'
 import type { BootedHost } from '../../support/hosts/systemd.ts'

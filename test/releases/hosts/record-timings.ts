@@ -1,7 +1,7 @@
 /** A monitoring host times two real servers on its loopback. In a guest, the quick one would seem slow too. */
 import { copyFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { systemFolder } from '../../../lib/probe/files/store.ts'
+import { systemFolder } from '../../../lib/checks/probe/files/store.ts'
 import { write } from '../../lab/topologies/lvs/cluster.ts'
 import { makeHost } from '../../support/hosts/namespaces.ts'
 import { prepareForSsh } from '../../support/sshd.ts'

@@ -1,7 +1,7 @@
 /** As root: records the files that need systemd or IPVS, with the built program and the package of this checkout. */
 import { execFileSync } from 'node:child_process'
 import { cpSync, existsSync } from 'node:fs'
-import { version } from '../../../lib/runtime/version.ts'
+import { version } from '../../../lib/checks/version.ts'
 import { stayOffline } from '../../support/offline.ts'
 import { makeFolder } from '../../support/temporary.ts'
 import { locateStored } from '../stored/scene.ts'

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test, vi } from 'vitest'
-import { withTimeout } from '../../../lib/core/sudoers-word.ts'
-import { world } from '../../../lib/runtime/real-probes.ts'
+import { withTimeout } from '../../../lib/checks/core/sudoers-word.ts'
+import { world } from '../../../lib/checks/runtime/real-probes.ts'
 import { locateHosts, releasesWithHosts } from './scene.ts'
 
 const host = vi.hoisted(() => ({ root: '', uid: 65_534, times: [] as number[] }))

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import type { State } from '../../../lib/core/state.ts'
+import type { State } from '../../../lib/plugin/result/state.ts'
 import { fixtures, releases } from '../fixtures.ts'
 
 /** The names in the store depend on this path. */

@@ -1,10 +1,14 @@
+import { readMysqlGreeting } from '../../../lib/checks/parsers/exchange/mysql.ts'
+import { findReplication, readMember } from '../../../lib/checks/parsers/exchange/patroni.ts'
+import {
+  readLoginAnswer,
+  readSession,
+  readTlsOffer,
+} from '../../../lib/checks/parsers/exchange/postgresql.ts'
+import { readRedisRole, readRedisStatus } from '../../../lib/checks/parsers/exchange/redis.ts'
+import { readInfo, readRedisCondition } from '../../../lib/checks/parsers/exchange/redis-condition.ts'
+import { readSmtpGreeting } from '../../../lib/checks/parsers/exchange/smtp.ts'
 import { databaseSchema, replicationSchema } from '../../../lib/cluster/wire/replication.ts'
-import { readMysqlGreeting } from '../../../lib/parsers/exchange/mysql.ts'
-import { findReplication, readMember } from '../../../lib/parsers/exchange/patroni.ts'
-import { readLoginAnswer, readSession, readTlsOffer } from '../../../lib/parsers/exchange/postgresql.ts'
-import { readRedisRole, readRedisStatus } from '../../../lib/parsers/exchange/redis.ts'
-import { readInfo, readRedisCondition } from '../../../lib/parsers/exchange/redis-condition.ts'
-import { readSmtpGreeting } from '../../../lib/parsers/exchange/smtp.ts'
 import { patroniAnswers, redisInfos, writeInfo } from '../../support/databases.ts'
 import { pgAnswers, redisAnswers } from '../../support/exchanges.ts'
 import { greetings } from '../../support/greetings.ts'

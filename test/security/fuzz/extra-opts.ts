@@ -1,6 +1,6 @@
-import { success } from '../../../lib/probe/outcome.ts'
-import { loadCall } from '../../../lib/runtime/run.ts'
-import { check } from '../../../plugins/check_vip_service.ts'
+import { success } from '../../../lib/checks/probe/outcome.ts'
+import { check } from '../../../lib/checks/vip-service/check.ts'
+import { loadCall } from '../../../lib/plugin/run/call.ts'
 import { deafProbes } from '../../support/probes.ts'
 import type { Target } from './target.ts'
 

@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { registry } from '../../../plugins/index.ts'
+import { registry } from '../../../lib/cluster/registry.ts'
 import { type Runner, startRunner } from './runner.ts'
 import { foundFolder } from './target.ts'
 

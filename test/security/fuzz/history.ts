@@ -2,9 +2,9 @@
 
 import { globSync } from 'node:fs'
 import { join } from 'node:path'
+import { failure } from '../../../lib/checks/probe/outcome.ts'
+import { runStatus } from '../../../lib/cluster/commands/status/command.ts'
 import { formatSpan, moment } from '../../../lib/cluster/site/options/moment.ts'
-import { runStatus } from '../../../lib/commands/status/command.ts'
-import { failure } from '../../../lib/probe/outcome.ts'
 import { makeStore, probesThatAnswer } from '../../support/probes.ts'
 import { root, type Target } from './target.ts'
 

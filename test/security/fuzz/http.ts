@@ -1,6 +1,6 @@
-import type { Flaw } from '../../../lib/parsers/http/flaws.ts'
-import { FrameWatcher } from '../../../lib/parsers/http/frames.ts'
-import { type Listener, ResponseParser } from '../../../lib/parsers/http/response.ts'
+import type { Flaw } from '../../../lib/checks/parsers/http/flaws.ts'
+import { FrameWatcher } from '../../../lib/checks/parsers/http/frames.ts'
+import { type Listener, ResponseParser } from '../../../lib/checks/parsers/http/response.ts'
 import { properAnswers, sloppyAnswers } from '../../support/http-answers.ts'
 import type { Target } from './target.ts'
 

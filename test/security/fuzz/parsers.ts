@@ -2,12 +2,28 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { deflateSync } from 'node:zlib'
-import { parseHaproxyConfig } from '../../../lib/balancers/haproxy/config.ts'
-import { readMessages } from '../../../lib/balancers/haproxy/log.ts'
-import { compileFormats, parseRequestLine } from '../../../lib/balancers/haproxy/log-format.ts'
-import { listNameFiles } from '../../../lib/balancers/haproxy/websites.ts'
-import { parseNginxFile, readNginxConfig } from '../../../lib/balancers/nginx/config.ts'
+import { parseHaproxyConfig } from '../../../lib/checks/balancers/haproxy/config.ts'
+import { readMessages } from '../../../lib/checks/balancers/haproxy/log.ts'
+import { compileFormats, parseRequestLine } from '../../../lib/checks/balancers/haproxy/log-format.ts'
+import { listNameFiles } from '../../../lib/checks/balancers/haproxy/websites.ts'
+import { parseNginxFile, readNginxConfig } from '../../../lib/checks/balancers/nginx/config.ts'
+import {
+  admitCommand,
+  admitMessage,
+  admitStatus,
+  admitUrl,
+} from '../../../lib/checks/parsers/foreign/admit.ts'
+import { nameError } from '../../../lib/checks/parsers/foreign/errors.ts'
+import { admitOfKeepalived } from '../../../lib/checks/parsers/foreign/keepalived.ts'
+import { findMismatch, formats } from '../../../lib/checks/parsers/host/formats.ts'
+import { findDroppingSetting, kernelCommandLine } from '../../../lib/checks/parsers/host/journald-config.ts'
+import { parseServices } from '../../../lib/checks/parsers/host/services.ts'
+import { parseTable } from '../../../lib/checks/parsers/ipvs/parse-table.ts'
+import { removePasted } from '../../../lib/checks/parsers/ipvs/pasted.ts'
+import { isRulesFile, isScript, parseRulesFile } from '../../../lib/checks/parsers/ipvs/rules-file.ts'
 import { findSecret } from '../../../lib/checks/vip-service/http/gather/secret-line.ts'
+import { findRights } from '../../../lib/cluster/commands/door/fixed-commands.ts'
+import { parseRequest } from '../../../lib/cluster/commands/door/reader.ts'
 import { compareDirectors } from '../../../lib/cluster/look/compare-directors.ts'
 import { readSite } from '../../../lib/cluster/site/file/read-site.ts'
 import { emptySite } from '../../../lib/cluster/site/file/site.ts'
@@ -17,19 +33,8 @@ import { makePlan } from '../../../lib/cluster/site/plan/make-plan.ts'
 import { readDescription } from '../../../lib/cluster/wire/description/read.ts'
 import { memoryLabel } from '../../../lib/cluster/wire/memory.ts'
 import { admitOlder } from '../../../lib/cluster/wire/older-text.ts'
-import { findRights } from '../../../lib/commands/door/fixed-commands.ts'
-import { parseRequest } from '../../../lib/commands/door/reader.ts'
-import { listPastedLines } from '../../../lib/core/lookalike.ts'
-import { decodeSavedText } from '../../../lib/core/saved-text.ts'
-import { admitCommand, admitMessage, admitStatus, admitUrl } from '../../../lib/parsers/foreign/admit.ts'
-import { nameError } from '../../../lib/parsers/foreign/errors.ts'
-import { admitOfKeepalived } from '../../../lib/parsers/foreign/keepalived.ts'
-import { findMismatch, formats } from '../../../lib/parsers/host/formats.ts'
-import { findDroppingSetting, kernelCommandLine } from '../../../lib/parsers/host/journald-config.ts'
-import { parseServices } from '../../../lib/parsers/host/services.ts'
-import { parseTable } from '../../../lib/parsers/ipvs/parse-table.ts'
-import { removePasted } from '../../../lib/parsers/ipvs/pasted.ts'
-import { isRulesFile, isScript, parseRulesFile } from '../../../lib/parsers/ipvs/rules-file.ts'
+import { listPastedLines } from '../../../lib/plugin/text/lookalike.ts'
+import { decodeSavedText } from '../../../lib/plugin/text/saved-text.ts'
 import { describeConfig, repack, unpack } from '../../cluster/description/support.ts'
 import { directorConfig } from '../../lab/topologies/lvs/config.ts'
 import { makeFiles } from '../../oracle/rules-files/generate.ts'
@@ -68,7 +73,13 @@ const moreArguments: Readonly<Record<string, readonly unknown[]>> = {
   parseTrackedScript: [{ name: 'check_nginx.sh', commandLine: '/etc/check_nginx.sh', isInline: false }],
 }
 
-/** Each function parseXxx() of lib/parsers, lib/balancers and lib/core. Its seeds are the fixtures in which it finds something. */
+const parserFiles = [
+  'lib/{checks,cluster}/{parsers,balancers,core}/**/*.ts',
+  'lib/plugin/{result,text}/*.ts',
+  'lib/plugin/options/extra-opts/ini.ts',
+]
+
+/** Each function parseXxx() of these files. Its seeds are the fixtures in which it finds something. */
 export async function listParsers(): Promise<Target[]> {
   const samples: string[] = JSON.parse(readFixtures('fuzz/samples.json').join(''))
   const corpus = [
@@ -78,7 +89,7 @@ export async function listParsers(): Promise<Target[]> {
     ...readFixtures('{arp,connections,iproute,ipvs,ping,log,proxy}/**/*.{txt,json,log}'),
   ]
   const targets: Target[] = []
-  for (const path of globSync('lib/{parsers,balancers,core}/**/*.ts', { cwd: root }).sort()) {
+  for (const path of globSync(parserFiles, { cwd: root }).sort()) {
     for (const [name, parse] of Object.entries<(...words: unknown[]) => unknown>(
       await import(join(root, path)),
     )) {
@@ -91,7 +102,7 @@ export async function listParsers(): Promise<Target[]> {
       })
       targets.push({
         name: `${path} ${name}`,
-        group: path.split('/', 3)[path.includes('core') ? 1 : 2] ?? '',
+        group: /(?:parsers|balancers)\/([^/]+)/.exec(path)?.[1] ?? 'core',
         seeds,
         run,
       })

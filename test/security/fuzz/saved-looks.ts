@@ -1,14 +1,14 @@
 /** The target for the file of `--from`. */
 
+import { success } from '../../../lib/checks/probe/outcome.ts'
+import type { Probes } from '../../../lib/checks/probe/probes.ts'
+import { renderStatusJson, renderStatusMetrics } from '../../../lib/cluster/commands/status/output/data.ts'
+import { makeStatus } from '../../../lib/cluster/commands/status/output/status.ts'
+import { renderAnswer } from '../../../lib/cluster/commands/status/output/text.ts'
+import { makeBoard } from '../../../lib/cluster/commands/status/page/board.ts'
+import { renderPage } from '../../../lib/cluster/commands/status/page/page.ts'
+import { runWhatIf } from '../../../lib/cluster/commands/what-if/command.ts'
 import { readSavedLook } from '../../../lib/cluster/wire/saved-look.ts'
-import { renderStatusJson, renderStatusMetrics } from '../../../lib/commands/status/output/data.ts'
-import { makeStatus } from '../../../lib/commands/status/output/status.ts'
-import { renderAnswer } from '../../../lib/commands/status/output/text.ts'
-import { makeBoard } from '../../../lib/commands/status/page/board.ts'
-import { renderPage } from '../../../lib/commands/status/page/page.ts'
-import { runWhatIf } from '../../../lib/commands/what-if/command.ts'
-import { success } from '../../../lib/probe/outcome.ts'
-import type { Probes } from '../../../lib/probe/probes.ts'
 import { probesThat } from '../../support/probes.ts'
 import { readFixtures, type Target } from './target.ts'
 

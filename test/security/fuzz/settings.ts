@@ -1,20 +1,20 @@
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
-import { listHaproxySettings } from '../../../lib/balancers/haproxy/settings.ts'
-import { parseNginxFile } from '../../../lib/balancers/nginx/config.ts'
-import { listNginxSettings } from '../../../lib/balancers/nginx/settings.ts'
+import { listHaproxySettings } from '../../../lib/checks/balancers/haproxy/settings.ts'
+import { parseNginxFile } from '../../../lib/checks/balancers/nginx/config.ts'
+import { listNginxSettings } from '../../../lib/checks/balancers/nginx/settings.ts'
+import { parseObjects } from '../../../lib/checks/parsers/host/json.ts'
 import { sumChanges } from '../../../lib/cluster/model/settings/changes.ts'
 import { describeChange, publishDifference } from '../../../lib/cluster/model/settings/words.ts'
-import { packSettings, Unpacker } from '../../../lib/cluster/wire/settings/pack.ts'
-import { compareSettings } from '../../../lib/core/compare-settings.ts'
-import { parseObjects } from '../../../lib/parsers/host/json.ts'
-import { parseLimitSettings } from '../../../lib/parsers/settings/limits.ts'
+import { compareSettings } from '../../../lib/cluster/parsers/settings/compare.ts'
+import { parseLimitSettings } from '../../../lib/cluster/parsers/settings/limits.ts'
 import {
   listAddressSettings,
   listLinkSettings,
   parseNeighbourSettings,
   parseRouteSettings,
   parseRuleSettings,
-} from '../../../lib/parsers/settings/network.ts'
+} from '../../../lib/cluster/parsers/settings/network.ts'
+import { packSettings, Unpacker } from '../../../lib/cluster/wire/settings/pack.ts'
 import type { Target } from './target.ts'
 
 const haproxy =

@@ -1,5 +1,6 @@
-import { formatEndpoint } from '../../../lib/core/endpoint.ts'
-import { guessHost, hidePassword, parseTypedHost } from '../../../lib/core/typed-host.ts'
+import { formatEndpoint } from '../../../lib/checks/core/endpoint.ts'
+import { guessHost, parseTypedHost } from '../../../lib/checks/core/typed-host.ts'
+import { hidePassword } from '../../../lib/plugin/text/password.ts'
 import type { Target } from './target.ts'
 
 export const typedHost: Target = {

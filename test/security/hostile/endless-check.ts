@@ -1,7 +1,9 @@
 /** A check that computes forever after it has read a large file: in gather, after a program, or in judge. */
-import { state } from '../../../lib/core/finding.ts'
-import { defineMode } from '../../../lib/runtime/check.ts'
-import { mainOf } from '../../../lib/runtime/main.ts'
+
+import { defineMode } from '../../../lib/checks/runtime/check.ts'
+import { mainOf } from '../../../lib/checks/runtime/main.ts'
+import { defineCheck } from '../../../lib/checks/runtime/suite.ts'
+import { state } from '../../../lib/plugin/result/finding.ts'
 
 const hangIn = (place: string) => process.env.HANG === place && /(a+)+$/.test(`${'a'.repeat(99)}b`)
 
@@ -17,10 +19,12 @@ const mode = defineMode({
   judge: () => state('OK', `it hangs: ${hangIn('judge')}`),
 })
 
-void mainOf({
-  name: 'check_endless',
-  service: 'ENDLESS',
-  summary: '',
-  rules: {},
-  modes: [mode],
-})
+void mainOf(
+  defineCheck({
+    name: 'check_endless',
+    service: 'ENDLESS',
+    summary: '',
+    rules: {},
+    modes: [mode],
+  }),
+)

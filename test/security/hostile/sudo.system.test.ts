@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { quoteWord } from '../../../lib/core/shell-word.ts'
+import { quoteWord } from '../../../lib/plugin/text/shell-word.ts'
 import { need } from '../../support/need.ts'
 import { root, runInSandbox } from './sandbox.ts'
 

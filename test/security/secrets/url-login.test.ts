@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { parseNginxFile, readNginxConfig } from '../../../lib/balancers/nginx/config.ts'
-import { listNginxSettings } from '../../../lib/balancers/nginx/settings.ts'
-import { hidePassword } from '../../../lib/core/typed-host.ts'
-import { removeLogin } from '../../../lib/core/url-login.ts'
-import { admitUrl } from '../../../lib/parsers/foreign/admit.ts'
-import { maskSecrets } from '../../../lib/parsers/keepalived/file/secrets.ts'
+import { parseNginxFile, readNginxConfig } from '../../../lib/checks/balancers/nginx/config.ts'
+import { listNginxSettings } from '../../../lib/checks/balancers/nginx/settings.ts'
+import { removeLogin } from '../../../lib/checks/core/url-login.ts'
+import { admitUrl } from '../../../lib/checks/parsers/foreign/admit.ts'
+import { maskSecrets } from '../../../lib/checks/parsers/keepalived/file/secrets.ts'
+import { hidePassword } from '../../../lib/plugin/text/password.ts'
 import { expectNoLeak } from './plant.ts'
 
 test.each(['zqj/zqx', '/zqj', '//zqj', 'zqj@zqx', 'zqj@zqx/zqj', 'zqj$zqx', 'zqj#zqx', 'zqj?zqx', 'zqj:zqx'])(

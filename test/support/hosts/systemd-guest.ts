@@ -1,5 +1,5 @@
 /** A booted Debian host with IPVS: systemd runs in a guest of its own, which has a cable to the switch of the other hosts. */
-import { quoteWord } from '../../../lib/core/shell-word.ts'
+import { quoteWord } from '../../../lib/plugin/text/shell-word.ts'
 import { bootGuest, type Guest } from '../../lab/machine/guest.ts'
 import type { Run } from '../binary.ts'
 import { hostRootOf } from '../host-root.ts'

@@ -1,7 +1,7 @@
-import { formatEndpoint } from '../../../core/endpoint.ts'
-import { sumOf } from '../../../core/lists.ts'
-import { formatService, type Service } from '../../../core/service.ts'
-import type { TableServer, TableService } from '../../../parsers/ipvs/table.ts'
+import { formatEndpoint } from '#core/endpoint.ts'
+import { sumOf } from '#core/lists.ts'
+import { formatService, type Service } from '#core/service.ts'
+import type { TableServer, TableService } from '#parsers/ipvs/table.ts'
 import type { DriftFacts, HealthFact, TableFacts } from '../facts.ts'
 import {
   compareServer,

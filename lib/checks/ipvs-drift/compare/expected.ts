@@ -1,7 +1,7 @@
-import { formatEndpoint } from '../../../core/endpoint.ts'
-import { formatService, type Service } from '../../../core/service.ts'
-import type { RealServer, VirtualServer } from '../../../parsers/keepalived/model.ts'
-import { servicesOf } from '../../../parsers/keepalived/services.ts'
+import { formatEndpoint } from '#core/endpoint.ts'
+import { formatService, type Service } from '#core/service.ts'
+import type { RealServer, VirtualServer } from '#parsers/keepalived/model.ts'
+import { servicesOf } from '#parsers/keepalived/services.ts'
 import type { ExpectedFacts } from '../facts.ts'
 
 /** A real server as one virtual server of the kernel should have it. */

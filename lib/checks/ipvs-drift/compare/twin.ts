@@ -1,6 +1,6 @@
-import { formatService } from '../../../core/service.ts'
-import type { TableServer } from '../../../parsers/ipvs/table.ts'
-import type { Verdict } from '../../../probe/host/health/verdict.ts'
+import { formatService } from '#core/service.ts'
+import type { TableServer } from '#parsers/ipvs/table.ts'
+import type { Verdict } from '#probe/host/health/verdict.ts'
 import type { ExpectedService } from './expected.ts'
 
 /** The results of repeated health checks, by `VIRTUAL_SERVER REAL_SERVER`. */

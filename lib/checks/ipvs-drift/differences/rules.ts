@@ -1,4 +1,4 @@
-import type { Rules } from '../../../core/rule.ts'
+import type { Rules } from '#core/rule.ts'
 
 /** These symptoms explain no other problem. */
 const ofLoadedFile = { state: 'WARNING', basis: 'risk', shows: 'loaded file', breaks: [] } as const

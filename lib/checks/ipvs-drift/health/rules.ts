@@ -1,5 +1,5 @@
-import type { Rules } from '../../../core/rule.ts'
-import { declareValues } from '../../../core/values.ts'
+import type { Rules } from '#core/rule.ts'
+import { declareValues } from '#core/values.ts'
 
 /** What the repeated health checks have shown. */
 export type HealthValues = {

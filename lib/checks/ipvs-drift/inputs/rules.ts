@@ -1,5 +1,5 @@
-import type { Rules } from '../../../core/rule.ts'
-import { declareValues } from '../../../core/values.ts'
+import type { Rules } from '#core/rule.ts'
+import { declareValues } from '#core/values.ts'
 
 /** The check cannot compare the configuration with the table. */
 export const inputRules = {

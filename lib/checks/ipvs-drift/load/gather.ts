@@ -1,18 +1,18 @@
-import { fix } from '../../../core/action.ts'
-import { formatService, type Service } from '../../../core/service.ts'
-import type { Interface } from '../../../parsers/host/interface.ts'
-import type { Forwarded } from '../../../parsers/ipvs/statistics.ts'
-import type { VrrpInstance } from '../../../parsers/keepalived/model.ts'
-import type { Deadline } from '../../../probe/deadline.ts'
-import { noteGap } from '../../../probe/gaps.ts'
-import { readWhole } from '../../../probe/host/config-model.ts'
-import { readInterfaces } from '../../../probe/host/iproute.ts'
-import { askCounters, readStatistics } from '../../../probe/host/ipvs.ts'
-import { locateByOptions, readLocated } from '../../../probe/host/keepalived-config.ts'
-import { readLocalAddresses, selectLocal } from '../../../probe/host/local-addresses.ts'
-import { netFolder } from '../../../probe/host/sources.ts'
-import { failure, type Outcome, success, valueIfOk } from '../../../probe/outcome.ts'
-import type { Probes } from '../../../probe/probes.ts'
+import type { Deadline } from '@lvs/plugin'
+import { fix } from '#core/action.ts'
+import { formatService, type Service } from '#core/service.ts'
+import type { Interface } from '#parsers/host/interface.ts'
+import type { Forwarded } from '#parsers/ipvs/statistics.ts'
+import type { VrrpInstance } from '#parsers/keepalived/model.ts'
+import { noteGap } from '#probe/gaps.ts'
+import { readWhole } from '#probe/host/config-model.ts'
+import { readInterfaces } from '#probe/host/iproute.ts'
+import { askCounters, readStatistics } from '#probe/host/ipvs.ts'
+import { locateByOptions, readLocated } from '#probe/host/keepalived-config.ts'
+import { readLocalAddresses, selectLocal } from '#probe/host/local-addresses.ts'
+import { netFolder } from '#probe/host/sources.ts'
+import { failure, type Outcome, success, valueIfOk } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
 import { compareFacts } from '../compare/compare.ts'
 import type { DriftFacts, LoadFacts, TableFacts } from '../facts.ts'
 import { type DriftOptions, isSelected, isWholeTable } from '../options.ts'
@@ -51,7 +51,7 @@ async function readCounters(
   if (whole?.ok === false) noteGap('the counters of IPVS', whole, probes)
   const total: Forwarded | undefined = valueIfOk(whole)
   if (isWhole && !options['per-service'] && !options['per-real-server']) return { total }
-  const { mayAdminister } = await import('../../../probe/host/firewall.ts')
+  const { mayAdminister } = await import('#probe/host/firewall.ts')
   const mayAsk: boolean = options.ipvsadm || (await mayAdminister({ ...probes, noteGap: undefined }))
   const all = mayAsk
     ? await askCounters(table.enter ?? [], probes, deadline)

@@ -1,4 +1,4 @@
-import { cannotTell, type Rules } from '../../../core/rule.ts'
+import { cannotTell, type Rules } from '#core/rule.ts'
 
 /** The numbers of real servers and connections. Only options turn these rules on. */
 export const loadRules = {

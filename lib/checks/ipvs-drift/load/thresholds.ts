@@ -1,4 +1,4 @@
-import { alerts, type Range } from '../../../core/range.ts'
+import { alerts, type Range } from '@lvs/plugin'
 import type { DriftOptions } from '../options.ts'
 
 /** The beginning of a pair of options. */

@@ -1,5 +1,5 @@
-import type { Rules } from '../../../core/rule.ts'
-import { declareValues } from '../../../core/values.ts'
+import type { Rules } from '#core/rule.ts'
+import { declareValues } from '#core/values.ts'
 import type { HealthValues } from '../health/rules.ts'
 
 /** How the other checks see real servers that are down. */

@@ -1,4 +1,4 @@
-import type { Rules } from '../../../core/rule.ts'
+import type { Rules } from '#core/rule.ts'
 
 /** How the connections are shared among real servers that work. */
 export const shareRules = {

@@ -1,6 +1,6 @@
-import { sumOf } from '../../../core/lists.ts'
-import { findLowerThreshold } from '../../../parsers/ipvs/limits.ts'
-import type { TableServer } from '../../../parsers/ipvs/table.ts'
+import { sumOf } from '#core/lists.ts'
+import { findLowerThreshold } from '#parsers/ipvs/limits.ts'
+import type { TableServer } from '#parsers/ipvs/table.ts'
 import type { ServerPair, ServiceDrift } from '../compare/compare.ts'
 
 /** A real server that gets clients. */

@@ -1,4 +1,4 @@
-import type { Failure, Outcome } from '../../../probe/outcome.ts'
+import type { Failure, Outcome } from '#probe/outcome.ts'
 
 export interface BackupComparison {
   readonly verdict: 'equal' | 'line ends' | 'differs'

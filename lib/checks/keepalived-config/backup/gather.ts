@@ -1,7 +1,7 @@
 import { posix } from 'node:path'
-import type { Deadline } from '../../../probe/deadline.ts'
-import { failure, success } from '../../../probe/outcome.ts'
-import type { Probes } from '../../../probe/probes.ts'
+import type { Deadline } from '@lvs/plugin'
+import { failure, success } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
 import type { BackupComparison, BackupFact, Backups } from './facts.ts'
 
 /** A backup is as long as its file, apart from line ends. */

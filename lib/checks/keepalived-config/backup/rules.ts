@@ -1,5 +1,5 @@
-import { makeReporter } from '../../../core/finding.ts'
-import { cannotTell, type Rules } from '../../../core/rule.ts'
+import { makeReporter } from '#core/finding.ts'
+import { cannotTell, type Rules } from '#core/rule.ts'
 
 /** Whether the backup is that of the files in use. */
 export const backupRules = {

@@ -1,5 +1,5 @@
-import type { Phrase } from '../../../core/phrase.ts'
-import type { Diagnostic } from '../../../parsers/keepalived/diagnostic.ts'
+import type { Phrase } from '@lvs/plugin'
+import type { Diagnostic } from '#parsers/keepalived/diagnostic.ts'
 import type { ConfigRuleId } from '../rules.ts'
 
 /** A problem in a configuration. It may contain secrets. */

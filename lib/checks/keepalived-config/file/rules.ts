@@ -1,4 +1,4 @@
-import { cannotTell, type Rules } from '../../../core/rule.ts'
+import { cannotTell, type Rules } from '#core/rule.ts'
 
 /** Whether the check can read the configuration. The parser has the rules for the mistakes in it. */
 export const readingRules = {

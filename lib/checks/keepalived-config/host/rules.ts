@@ -1,8 +1,8 @@
-import type { Phrase } from '../../../core/phrase.ts'
-import type { Rule } from '../../../core/rule.ts'
-import { declareValues } from '../../../core/values.ts'
-import type { ConfigRule } from '../../../parsers/keepalived/config-rule.ts'
-import type { Diagnostic } from '../../../parsers/keepalived/diagnostic.ts'
+import type { Phrase } from '@lvs/plugin'
+import type { Rule } from '#core/rule.ts'
+import { declareValues } from '#core/values.ts'
+import type { ConfigRule } from '#parsers/keepalived/config-rule.ts'
+import type { Diagnostic } from '#parsers/keepalived/diagnostic.ts'
 
 const runsNoScript =
   'keepalived -t reports this for a vrrp_script only. Without a misc_path script, a failed real server stays in use; without a notify script, nobody is told.'

@@ -1,4 +1,4 @@
-import type { Rules } from '../../../core/rule.ts'
+import type { Rules } from '#core/rule.ts'
 
 export const testRules = {
   'keepalived-says': {

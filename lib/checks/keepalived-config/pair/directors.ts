@@ -1,4 +1,4 @@
-import { placeholder, thisDirector } from '../../../core/phrase.ts'
+import { placeholder, thisDirector } from '#core/phrase.ts'
 
 /** How sentences name the two directors. */
 export const directors = {

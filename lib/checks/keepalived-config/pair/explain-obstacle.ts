@@ -1,9 +1,10 @@
 /** The one explanation of why a standby does not take over: for --peer, status, what-if and check_lvs_failover. */
-import { describeAge } from '../../../core/days.ts'
-import { type Phrase, say } from '../../../core/phrase.ts'
-import { joinWords, plural } from '../../../core/text.ts'
-import type { Tracked } from '../../../simulation/situation.ts'
-import type { Obstacle } from '../../../simulation/vrrp/course.ts'
+
+import { type Phrase, say } from '@lvs/plugin'
+import { joinWords, plural } from '@lvs/plugin/text'
+import { describeAge } from '#core/days.ts'
+import type { Tracked } from '#simulation/situation.ts'
+import type { Obstacle } from '#simulation/vrrp/course.ts'
 
 export interface Subject {
   readonly instance: string

@@ -1,6 +1,6 @@
-import { cannotTell, type Links, type Rules } from '../../../core/rule.ts'
-import type { Level } from '../../../core/state.ts'
-import { declareValues } from '../../../core/values.ts'
+import type { Level } from '@lvs/plugin'
+import { cannotTell, type Links, type Rules } from '#core/rule.ts'
+import { declareValues } from '#core/values.ts'
 
 interface DifferenceValues {
   readonly setting?: string

@@ -1,5 +1,6 @@
-import { findLeadingPlace } from '../../../core/fold.ts'
-import { type Phrase, partsOf, say } from '../../../core/phrase.ts'
+import { type Phrase, say } from '@lvs/plugin'
+import { findLeadingPlace } from '@lvs/plugin/runner'
+import { partsOf } from '#core/phrase.ts'
 import type { ConfigRuleId } from '../rules.ts'
 
 /** What the sentence of a mistake says about the present. A running keepalived, or a client, can show the opposite. */

@@ -1,5 +1,5 @@
-import type { Finding } from '../../../core/finding.ts'
-import { joinWords, withVerb } from '../../../core/text.ts'
+import { joinWords, withVerb } from '@lvs/plugin/text'
+import type { Finding } from '#findings.ts'
 import { claims, describeRisk, nextStart } from './claims.ts'
 import type { RunningFacts } from './facts.ts'
 

@@ -1,4 +1,4 @@
-import { type Outcome, valueIfOk } from '../../../probe/outcome.ts'
+import { type Outcome, valueIfOk } from '#probe/outcome.ts'
 import type { ExpectedFacts, LocalFacts } from '../facts.ts'
 import type { LogFacts } from '../log/facts.ts'
 

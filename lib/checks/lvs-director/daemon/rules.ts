@@ -1,6 +1,6 @@
-import { makeReporter } from '../../../core/finding.ts'
-import { cannotTell, type Rules } from '../../../core/rule.ts'
-import { declareValues } from '../../../core/values.ts'
+import { makeReporter } from '#core/finding.ts'
+import { cannotTell, type Rules } from '#core/rule.ts'
+import { declareValues } from '#core/values.ts'
 import { softerCases } from '../softer-cases.ts'
 
 /** Whether keepalived is running, once, and with this file. */

@@ -1,7 +1,7 @@
-import type { FirstHop } from '../../../probe/host/first-hop.ts'
-import type { OwnAddress } from '../../../probe/host/own-address.ts'
-import type { PingReply } from '../../../probe/net/ping.ts'
-import type { Outcome } from '../../../probe/outcome.ts'
+import type { FirstHop } from '#probe/host/first-hop.ts'
+import type { OwnAddress } from '#probe/host/own-address.ts'
+import type { PingReply } from '#probe/net/ping.ts'
+import type { Outcome } from '#probe/outcome.ts'
 
 /** How a director answers the monitoring host. */
 export interface RemoteFacts {

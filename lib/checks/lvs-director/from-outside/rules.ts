@@ -1,6 +1,6 @@
-import { makeReporter } from '../../../core/finding.ts'
-import { cannotTell, type Rules } from '../../../core/rule.ts'
-import { askedItselfAsHost } from '../../vip-ping/rules.ts'
+import { makeReporter } from '#core/finding.ts'
+import { cannotTell, type Rules } from '#core/rule.ts'
+import { askedItselfAsHost } from '#vip-ping/rules.ts'
 
 const reads = ['ping', 'connections'] as const
 

@@ -1,5 +1,5 @@
-import type { Forwarded } from '../../../parsers/ipvs/statistics.ts'
-import type { Outcome } from '../../../probe/outcome.ts'
+import type { Forwarded } from '#parsers/ipvs/statistics.ts'
+import type { Outcome } from '#probe/outcome.ts'
 
 export interface IpvsFacts {
   readonly from: string

@@ -1,6 +1,6 @@
-import { makeReporter } from '../../../core/finding.ts'
-import { cannotTell, type Rules } from '../../../core/rule.ts'
-import { kernelRules } from '../../kernel/rules.ts'
+import { makeReporter } from '#core/finding.ts'
+import { cannotTell, type Rules } from '#core/rule.ts'
+import { kernelRules } from '#shared/kernel/rules.ts'
 import { softerCases } from '../softer-cases.ts'
 
 /** The IPVS table, the sync daemon and the settings of the kernel. */

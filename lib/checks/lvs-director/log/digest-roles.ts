@@ -1,7 +1,7 @@
-import type { LogLine } from '../../../parsers/log/event.ts'
-import type { Present } from '../../../parsers/log/fault-duration.ts'
-import { followRoles, type RoleHistory, type Step } from '../../../parsers/log/role-history.ts'
-import { findTransitions } from '../../../parsers/log/transitions.ts'
+import type { LogLine } from '#parsers/log/event.ts'
+import type { Present } from '#parsers/log/fault-duration.ts'
+import { followRoles, type RoleHistory, type Step } from '#parsers/log/role-history.ts'
+import { findTransitions } from '#parsers/log/transitions.ts'
 import type { IdleTime, InstanceLog } from './facts.ts'
 
 /** Of all instances together. */

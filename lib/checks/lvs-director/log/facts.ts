@@ -7,10 +7,10 @@ import type {
   Trouble,
   Unread,
   VrrpState,
-} from '../../../parsers/log/event.ts'
-import type { PriorityChange, Step } from '../../../parsers/log/role-history.ts'
-import type { TrackingLog } from '../../../parsers/log/tracking.ts'
-import type { RepeatedLine } from '../../../parsers/log/unknown-lines.ts'
+} from '#parsers/log/event.ts'
+import type { PriorityChange, Step } from '#parsers/log/role-history.ts'
+import type { TrackingLog } from '#parsers/log/tracking.ts'
+import type { RepeatedLine } from '#parsers/log/unknown-lines.ts'
 
 export interface LogFacts {
   readonly from: string

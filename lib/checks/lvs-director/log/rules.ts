@@ -1,6 +1,6 @@
-import { makeReporter } from '../../../core/finding.ts'
-import { cannotTell, type Links, type Rules } from '../../../core/rule.ts'
-import { declareValues } from '../../../core/values.ts'
+import { makeReporter } from '#core/finding.ts'
+import { cannotTell, type Links, type Rules } from '#core/rule.ts'
+import { declareValues } from '#core/values.ts'
 
 function linkAll(links: Links, ...ids: readonly string[]): Record<string, Links> {
   return Object.fromEntries(ids.map(id => [id, links]))

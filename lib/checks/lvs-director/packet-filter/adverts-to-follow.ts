@@ -1,5 +1,5 @@
-import { addressesOf, familyOf, ownAddressesOf } from '../../../core/address.ts'
-import type { Journey } from '../../packet-filter/packet-to-follow.ts'
+import { addressesOf, familyOf, ownAddressesOf } from '#core/address.ts'
+import type { Journey } from '#shared/packet-filter/packet-to-follow.ts'
 import type { ExpectedInstance, NetworkFacts } from '../facts.ts'
 import { betweenDirectors, into, out } from './packets-to-follow.ts'
 

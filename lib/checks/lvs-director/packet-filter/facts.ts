@@ -1,7 +1,7 @@
-import type { Protocol } from '../../../core/service.ts'
-import type { Range } from '../../../parsers/firewall/ruleset.ts'
-import type { Method } from '../../../parsers/keepalived/model.ts'
-import type { FirewallFacts } from '../../packet-filter/facts.ts'
+import type { Protocol } from '#core/service.ts'
+import type { Range } from '#parsers/firewall/ruleset.ts'
+import type { Method } from '#parsers/keepalived/model.ts'
+import type { FirewallFacts } from '#shared/packet-filter/facts.ts'
 
 /** The packet filter, and what decides how its rules see the packets of IPVS. */
 export interface PacketFilterFacts {

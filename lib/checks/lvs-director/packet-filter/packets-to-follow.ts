@@ -1,7 +1,7 @@
-import { familyOf } from '../../../core/address.ts'
-import type { Packet } from '../../../parsers/firewall/packet.ts'
-import type { Hook } from '../../../parsers/firewall/ruleset.ts'
-import type { Journey } from '../../packet-filter/packet-to-follow.ts'
+import { familyOf } from '#core/address.ts'
+import type { Packet } from '#parsers/firewall/packet.ts'
+import type { Hook } from '#parsers/firewall/ruleset.ts'
+import type { Journey } from '#shared/packet-filter/packet-to-follow.ts'
 import type { ExpectedFacts, ExpectedInstance } from '../facts.ts'
 import type { BalancedServer, BalancedService, PacketFilterFacts } from './facts.ts'
 

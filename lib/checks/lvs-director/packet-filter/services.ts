@@ -1,7 +1,7 @@
-import { formatEndpoint } from '../../../core/endpoint.ts'
-import type { About } from '../../../core/finding.ts'
-import { formatService } from '../../../core/service.ts'
-import { joinWords } from '../../../core/text.ts'
+import { joinWords } from '@lvs/plugin/text'
+import { formatEndpoint } from '#core/endpoint.ts'
+import type { About } from '#core/finding.ts'
+import { formatService } from '#core/service.ts'
 import type { BalancedService } from './facts.ts'
 
 /** A service with a firewall mark has two names if the rules of the packet filter show its address. */

@@ -1,9 +1,9 @@
-import type { Neighbour } from '../../../parsers/host/neighbour.ts'
-import type { Route } from '../../../parsers/host/route.ts'
-import type { Method } from '../../../parsers/keepalived/model.ts'
-import type { IpvsLimits } from '../../../probe/host/ipvs-limits.ts'
-import type { Outcome } from '../../../probe/outcome.ts'
-import type { SlowLink } from '../../kernel/facts.ts'
+import type { Neighbour } from '#parsers/host/neighbour.ts'
+import type { Route } from '#parsers/host/route.ts'
+import type { Method } from '#parsers/keepalived/model.ts'
+import type { IpvsLimits } from '#probe/host/ipvs-limits.ts'
+import type { Outcome } from '#probe/outcome.ts'
+import type { SlowLink } from '#shared/kernel/facts.ts'
 
 /** The way of a packet through this director: from the client to the real server, and what comes back. */
 export interface PathFacts {

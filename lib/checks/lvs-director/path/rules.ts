@@ -1,7 +1,7 @@
-import { makeReporter } from '../../../core/finding.ts'
-import type { Rules } from '../../../core/rule.ts'
-import { declareValues } from '../../../core/values.ts'
-import { kernelRules } from '../../kernel/rules.ts'
+import { makeReporter } from '#core/finding.ts'
+import type { Rules } from '#core/rule.ts'
+import { declareValues } from '#core/values.ts'
+import { kernelRules } from '#shared/kernel/rules.ts'
 import { softerCases } from '../softer-cases.ts'
 
 /** Where packets stop between the interface of a director and a real server. */

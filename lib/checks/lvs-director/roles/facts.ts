@@ -1,4 +1,4 @@
-import type { Unstarted } from '../../../probe/host/systemd.ts'
+import type { Unstarted } from '#probe/host/systemd.ts'
 export interface SenderFacts {
   readonly instance: string
   readonly address: string

@@ -1,7 +1,7 @@
-import { makeReporter } from '../../../core/finding.ts'
-import { cannotTell, type Rules } from '../../../core/rule.ts'
-import { declareValues } from '../../../core/values.ts'
-import type { VrrpState } from '../../../parsers/log/event.ts'
+import { makeReporter } from '#core/finding.ts'
+import { cannotTell, type Rules } from '#core/rule.ts'
+import { declareValues } from '#core/values.ts'
+import type { VrrpState } from '#parsers/log/event.ts'
 import { softerCases } from '../softer-cases.ts'
 
 interface ScriptValues {

@@ -1,5 +1,5 @@
-import { familyOf } from '../../../core/address.ts'
-import type { Trouble } from '../../../parsers/log/event.ts'
+import { familyOf } from '#core/address.ts'
+import type { Trouble } from '#parsers/log/event.ts'
 import type { ExpectedGroup, ExpectedInstance, ExpectedVip, HeldVip } from '../facts.ts'
 import type { LogFacts } from '../log/facts.ts'
 

@@ -1,4 +1,4 @@
-import type { Connected } from '../../connected-clients.ts'
+import type { Connected } from '#shared/connected-clients.ts'
 
 /** What the kernel shows against the conclusions from keepalived.conf and from the settings. */
 export interface RunningFacts {

@@ -1,19 +1,19 @@
-import { familyOf } from '../../../core/address.ts'
-import { formatService } from '../../../core/service.ts'
-import { readVirtualMac } from '../../../parsers/arp/mac.ts'
-import type { Interface } from '../../../parsers/host/interface.ts'
-import { type Connection, formatPlace, selectNew } from '../../../parsers/ipvs/connections.ts'
-import type { Table, TableService } from '../../../parsers/ipvs/table.ts'
-import { type Deadline, remaining } from '../../../probe/deadline.ts'
-import { readInterfaces } from '../../../probe/host/iproute.ts'
-import { readConnections } from '../../../probe/host/ipvs.ts'
-import { selectLocal } from '../../../probe/host/local-addresses.ts'
-import { type Outcome, success } from '../../../probe/outcome.ts'
-import { pause } from '../../../probe/pause.ts'
-import type { Probes } from '../../../probe/probes.ts'
-import { forFirstLook } from '../../../probe/share.ts'
-import { type Connected, watchingTime } from '../../connected-clients.ts'
-import { readingOf } from '../../packet-filter/facts.ts'
+import { type Deadline, remaining } from '@lvs/plugin'
+import { familyOf } from '#core/address.ts'
+import { formatService } from '#core/service.ts'
+import { readVirtualMac } from '#parsers/arp/mac.ts'
+import type { Interface } from '#parsers/host/interface.ts'
+import { type Connection, formatPlace, selectNew } from '#parsers/ipvs/connections.ts'
+import type { Table, TableService } from '#parsers/ipvs/table.ts'
+import { readInterfaces } from '#probe/host/iproute.ts'
+import { readConnections } from '#probe/host/ipvs.ts'
+import { selectLocal } from '#probe/host/local-addresses.ts'
+import { type Outcome, success } from '#probe/outcome.ts'
+import { pause } from '#probe/pause.ts'
+import type { Probes } from '#probe/probes.ts'
+import { forFirstLook } from '#probe/share.ts'
+import { type Connected, watchingTime } from '#shared/connected-clients.ts'
+import { readingOf } from '#shared/packet-filter/facts.ts'
 import type { ExpectedFacts, ExpectedInstance, LocalFacts } from '../facts.ts'
 import type { RunningFacts } from './facts.ts'
 
@@ -96,7 +96,7 @@ async function seemsBlocked({
   const reading = readingOf(firewall)
   if (packetFilter === undefined || reading === undefined || !expected.ok) return false
   const { listJourneys } = await import('../packet-filter/packets-to-follow.ts')
-  const { follow } = await import('../../../parsers/firewall/follow.ts')
+  const { follow } = await import('#parsers/firewall/follow.ts')
   return listJourneys(packetFilter, expected.value.instances).some(
     ({ hooks, packet }) => follow(reading.ruleset, hooks, packet) !== undefined,
   )

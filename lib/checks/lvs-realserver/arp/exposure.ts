@@ -1,7 +1,7 @@
-import { familyOf, fullLength } from '../../../core/address.ts'
-import { isInSubnet } from '../../../core/subnet.ts'
-import { stopsArp } from '../../../parsers/firewall/arp-rules.ts'
-import { announcesArp, answersArp, effective } from '../../../parsers/host/arp-settings.ts'
+import { familyOf, fullLength } from '#core/address.ts'
+import { isInSubnet } from '#core/subnet.ts'
+import { stopsArp } from '#parsers/firewall/arp-rules.ts'
+import { announcesArp, answersArp, effective } from '#parsers/host/arp-settings.ts'
 import { interfacesOf, type LocalFacts } from '../facts.ts'
 import { isInUse, type Vip } from '../vips/vip-state.ts'
 

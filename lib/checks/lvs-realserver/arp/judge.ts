@@ -1,18 +1,13 @@
-import { type Action, elsewhere, fix, joinCommands, look, runCommand } from '../../../core/action.ts'
-import { addressesOf, familyOf, fullLength } from '../../../core/address.ts'
-import type { Finding } from '../../../core/finding.ts'
-import { groupAlike } from '../../../core/group-alike.ts'
-import { plural } from '../../../core/text.ts'
-import {
-  type ArpSettings,
-  effective,
-  type InterfaceSetting,
-  sysctlName,
-} from '../../../parsers/host/arp-settings.ts'
-import { isLoopback } from '../../../parsers/host/interface.ts'
-import { valueIfOk } from '../../../probe/outcome.ts'
-import { commandToSet, keepNetwork, keepSysctls, type Setting, setSysctls } from '../../lasting.ts'
-import { hintToRead } from '../../packet-filter/facts.ts'
+import { plural } from '@lvs/plugin/text'
+import { type Action, elsewhere, fix, joinCommands, look, runCommand } from '#core/action.ts'
+import { addressesOf, familyOf, fullLength } from '#core/address.ts'
+import { groupAlike } from '#core/group-alike.ts'
+import type { Finding } from '#findings.ts'
+import { type ArpSettings, effective, type InterfaceSetting, sysctlName } from '#parsers/host/arp-settings.ts'
+import { isLoopback } from '#parsers/host/interface.ts'
+import { valueIfOk } from '#probe/outcome.ts'
+import { commandToSet, keepNetwork, keepSysctls, type Setting, setSysctls } from '#shared/lasting.ts'
+import { hintToRead } from '#shared/packet-filter/facts.ts'
 import { interfacesOf, type LocalFacts } from '../facts.ts'
 import { listGlobal } from '../interfaces/director-links.ts'
 import { reportUnreadableSetting } from '../settings/rules.ts'

@@ -1,12 +1,12 @@
-import { familyOf, isOfLoopback, parseAddress, vipsOf } from '../../../core/address.ts'
-import type { Service } from '../../../core/service.ts'
+import { familyOf, isOfLoopback, parseAddress, vipsOf } from '#core/address.ts'
+import type { Service } from '#core/service.ts'
 import type {
   DescribedModel,
   DescribedRealServer,
   DescribedVirtualServer,
-} from '../../../parsers/keepalived/configuration.ts'
-import type { Method } from '../../../parsers/keepalived/model.ts'
-import { servicesOf } from '../../../parsers/keepalived/services.ts'
+} from '#parsers/keepalived/configuration.ts'
+import type { Method } from '#parsers/keepalived/model.ts'
+import { servicesOf } from '#parsers/keepalived/services.ts'
 import type { Expected, Target } from '../facts.ts'
 import type { ServicePort } from '../option-types.ts'
 

@@ -1,7 +1,7 @@
-import { defaultsOf } from '../../../runtime/cli/parse.ts'
-import { type PingOptions, pingOptions } from '../../vip-ping/options.ts'
-import { type HttpGiven, httpOptions } from '../../vip-service/http/options.ts'
-import { type TcpGiven, tcpOptions } from '../../vip-service/tcp/options.ts'
+import { defaultsOf } from '@lvs/plugin/runner'
+import { type PingOptions, pingOptions } from '#vip-ping/options.ts'
+import { type HttpGiven, httpOptions } from '#vip-service/http/options.ts'
+import { type TcpGiven, tcpOptions } from '#vip-service/tcp/options.ts'
 import type { RealServerOptions } from '../options.ts'
 
 // From the monitoring host a real server is asked as check_vip_ping and check_vip_service ask a VIP, with these options.

@@ -1,6 +1,6 @@
-import { cannotTell, type Rules } from '../../../core/rule.ts'
-import { askedItselfAsHost, hostRules } from '../../vip-ping/rules.ts'
-import { serverRules } from '../../vip-service/rules.ts'
+import { cannotTell, type Rules } from '#core/rule.ts'
+import { askedItselfAsHost, hostRules } from '#vip-ping/rules.ts'
+import { serverRules } from '#vip-service/rules.ts'
 
 const shared = { ...hostRules, ...serverRules } as const
 

@@ -1,6 +1,6 @@
-import { familyOf, parseAddress } from '../../../core/address.ts'
-import { isInSubnet } from '../../../core/subnet.ts'
-import type { Interface } from '../../../parsers/host/interface.ts'
+import { familyOf, parseAddress } from '#core/address.ts'
+import { isInSubnet } from '#core/subnet.ts'
+import type { Interface } from '#parsers/host/interface.ts'
 import type { Target } from '../facts.ts'
 
 /** If no address is known, it is IPv4. */

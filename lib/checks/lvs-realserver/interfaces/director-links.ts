@@ -1,6 +1,6 @@
-import { familyOf } from '../../../core/address.ts'
-import { isInSubnet } from '../../../core/subnet.ts'
-import { type Holding, type Interface, isLoopback, isRunning } from '../../../parsers/host/interface.ts'
+import { familyOf } from '#core/address.ts'
+import { isInSubnet } from '#core/subnet.ts'
+import { type Holding, type Interface, isLoopback, isRunning } from '#parsers/host/interface.ts'
 
 /** Interfaces that unpack packets, as iproute2 names their kinds. */
 const tunnelKinds = ['ipip', 'ip6tnl', 'sit', 'gre', 'ip6gre', 'vti', 'vti6']

@@ -1,4 +1,4 @@
-import { type Interface, isLoopback } from '../../../parsers/host/interface.ts'
+import { type Interface, isLoopback } from '#parsers/host/interface.ts'
 import type { LocalFacts, Target } from '../facts.ts'
 import { findDeadLinks, isTunnel } from './director-links.ts'
 

@@ -1,6 +1,6 @@
-import { countProcessors, type Load, parseLoadAverages } from '../../../parsers/host/load.ts'
-import { failure, type Outcome, success } from '../../../probe/outcome.ts'
-import type { Probes } from '../../../probe/probes.ts'
+import { countProcessors, type Load, parseLoadAverages } from '#parsers/host/load.ts'
+import { failure, type Outcome, success } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
 
 export async function readLoad(probes: Probes): Promise<Outcome<Load>> {
   const [loadavg, online] = ['/proc/loadavg', '/sys/devices/system/cpu/online'] as const

@@ -1,8 +1,7 @@
-import { look } from '../../../core/action.ts'
-import { type Finding, worstFirst } from '../../../core/finding.ts'
-import type { Metric } from '../../../core/metric.ts'
-import { formatNumber } from '../../../core/range.ts'
-import { count } from '../../../core/text.ts'
+import { formatNumber, type Metric, worstFirst } from '@lvs/plugin'
+import { count } from '@lvs/plugin/text'
+import { look } from '#core/action.ts'
+import type { Finding } from '#findings.ts'
 import type { LocalFacts } from '../facts.ts'
 import type { RealServerOptions } from '../options.ts'
 import { report } from './rules.ts'
@@ -34,7 +33,7 @@ export function judgeLoad({ load }: LocalFacts, metrics: readonly Metric[]): Fin
       : []
   }
   const actions = [look('Find the busy processes', 'ps -eo pcpu,stat,comm --sort=-pcpu')]
-  const found = metrics.map((metric, at) => {
+  const found = metrics.map((metric, at): Finding => {
     const minutes = periods[at]
     const text = `the load per core is ${formatNumber(metric.value ?? 0)} over ${minutes} min (${count(load.value.cores, 'core')})`
     const values = { loadPerCore: metric.value, minutes, cores: load.value.cores }

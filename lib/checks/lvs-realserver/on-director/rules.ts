@@ -1,5 +1,5 @@
-import { makeReporter } from '../../../core/finding.ts'
-import type { Rules } from '../../../core/rule.ts'
+import { makeReporter } from '#core/finding.ts'
+import type { Rules } from '#core/rule.ts'
 
 export const onDirectorRules = {
   'standby-unready': {

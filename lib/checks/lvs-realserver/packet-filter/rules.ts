@@ -1,6 +1,6 @@
-import { makeReporter } from '../../../core/finding.ts'
-import type { Rules } from '../../../core/rule.ts'
-import { packetFilterRules } from '../../packet-filter/rules.ts'
+import { makeReporter } from '#core/finding.ts'
+import type { Rules } from '#core/rule.ts'
+import { packetFilterRules } from '#shared/packet-filter/rules.ts'
 
 const onRealServer = { clients: 'some fail', breaks: ['program'] } as const
 const blocking = { ...onRealServer, cases: { 'if clients connect': 'WARNING' } } as const

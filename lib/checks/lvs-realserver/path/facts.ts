@@ -1,8 +1,8 @@
-import type { InterfaceSetting } from '../../../parsers/host/arp-settings.ts'
-import type { Neighbour } from '../../../parsers/host/neighbour.ts'
-import type { Route } from '../../../parsers/host/route.ts'
-import type { Outcome } from '../../../probe/outcome.ts'
-import type { SlowLink } from '../../kernel/facts.ts'
+import type { InterfaceSetting } from '#parsers/host/arp-settings.ts'
+import type { Neighbour } from '#parsers/host/neighbour.ts'
+import type { Route } from '#parsers/host/route.ts'
+import type { Outcome } from '#probe/outcome.ts'
+import type { SlowLink } from '#shared/kernel/facts.ts'
 
 /** The way of packets through this host, between the directors and the clients. Plain JSON. */
 export interface PathFacts {

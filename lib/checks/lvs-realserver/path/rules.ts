@@ -1,8 +1,8 @@
-import { makeReporter } from '../../../core/finding.ts'
-import type { Rules } from '../../../core/rule.ts'
-import { declareValues } from '../../../core/values.ts'
-import { conntrackLimits } from '../../kernel/facts.ts'
-import { kernelRules } from '../../kernel/rules.ts'
+import { makeReporter } from '#core/finding.ts'
+import type { Rules } from '#core/rule.ts'
+import { declareValues } from '#core/values.ts'
+import { conntrackLimits } from '#shared/kernel/facts.ts'
+import { kernelRules } from '#shared/kernel/rules.ts'
 
 interface WayValues {
   readonly cause?: string

@@ -1,7 +1,7 @@
-import type { DefectKind } from '../../../balancers/defect.ts'
-import { makeReporter } from '../../../core/finding.ts'
-import type { Rules } from '../../../core/rule.ts'
-import { declareValues } from '../../../core/values.ts'
+import type { DefectKind } from '#balancers/defect.ts'
+import { makeReporter } from '#core/finding.ts'
+import type { Rules } from '#core/rule.ts'
+import { declareValues } from '#core/values.ts'
 
 /** The proxy takes the place of the program of a real server, and chooses among the servers as an IPVS table does. */
 const breaks = ['program', 'choice'] as const

@@ -1,12 +1,12 @@
-import { formatEndpoint } from '../../../core/endpoint.ts'
-import { type Deadline, remaining } from '../../../probe/deadline.ts'
-import { selectLocal } from '../../../probe/host/local-addresses.ts'
-import { readAnswered } from '../../../probe/host/sockets.ts'
-import { valueIfOk } from '../../../probe/outcome.ts'
-import { pause } from '../../../probe/pause.ts'
-import type { Probes } from '../../../probe/probes.ts'
-import { type Connected, watchingTime } from '../../connected-clients.ts'
-import { readingOf } from '../../packet-filter/facts.ts'
+import { type Deadline, remaining } from '@lvs/plugin'
+import { formatEndpoint } from '#core/endpoint.ts'
+import { selectLocal } from '#probe/host/local-addresses.ts'
+import { readAnswered } from '#probe/host/sockets.ts'
+import { valueIfOk } from '#probe/outcome.ts'
+import { pause } from '#probe/pause.ts'
+import type { Probes } from '#probe/probes.ts'
+import { type Connected, watchingTime } from '#shared/connected-clients.ts'
+import { readingOf } from '#shared/packet-filter/facts.ts'
 import type { LocalFacts, Target } from '../facts.ts'
 import { groupByTunnel, listDevices } from '../tunnel/devices.ts'
 import { judgeUnpacking } from '../tunnel/unpacking.ts'
@@ -35,7 +35,7 @@ async function seemsBlocked(targets: readonly Target[], facts: LocalFacts): Prom
   const reading = readingOf(facts.firewall)
   if (reading === undefined) return false
   const { listJourneys } = await import('../packet-filter/packets-to-follow.ts')
-  const { follow } = await import('../../../parsers/firewall/follow.ts')
+  const { follow } = await import('#parsers/firewall/follow.ts')
   return listJourneys(targets, facts).some(
     ({ hooks, packet }) => follow(reading.ruleset, hooks, packet)?.how === 'dropped',
   )

@@ -1,5 +1,5 @@
-import type { Finding } from '../../../core/finding.ts'
-import { believeClients, type Contradiction, contradictFilter } from '../../connected-clients.ts'
+import type { Finding } from '#findings.ts'
+import { believeClients, type Contradiction, contradictFilter } from '#shared/connected-clients.ts'
 import type { LocalFacts } from '../facts.ts'
 import { realServerRules } from '../rules.ts'
 

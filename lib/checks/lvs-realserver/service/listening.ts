@@ -1,6 +1,6 @@
-import { isOfLoopback } from '../../../core/address.ts'
-import { formatEndpoint } from '../../../core/endpoint.ts'
-import { isWildcard, type Socket, servesAddress } from '../../../parsers/host/socket.ts'
+import { isOfLoopback } from '#core/address.ts'
+import { formatEndpoint } from '#core/endpoint.ts'
+import { isWildcard, type Socket, servesAddress } from '#parsers/host/socket.ts'
 import { type SocketFacts, servedAddress, type Target } from '../facts.ts'
 import type { ServicePort } from '../option-types.ts'
 

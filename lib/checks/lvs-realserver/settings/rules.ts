@@ -1,6 +1,6 @@
-import { type Finding, makeReporter } from '../../../core/finding.ts'
-import { cannotTell, type Rules } from '../../../core/rule.ts'
-import type { Failure } from '../../../probe/outcome.ts'
+import { type FindingOf, makeReporter } from '#core/finding.ts'
+import { cannotTell, type Rules } from '#core/rule.ts'
+import type { Failure } from '#probe/outcome.ts'
 
 export const settingsRules = {
   'settings-unreadable': {
@@ -13,6 +13,9 @@ export const settingsRules = {
 const report = makeReporter(settingsRules)
 
 /** @param subject comes before the reason: `the ARP settings are unknown` */
-export function reportUnreadableSetting(subject: string, { text, hint }: Failure): Finding {
+export function reportUnreadableSetting(
+  subject: string,
+  { text, hint }: Failure,
+): FindingOf<keyof typeof settingsRules> {
   return report('settings-unreadable', `${subject}: ${text}`, { actions: hint })
 }

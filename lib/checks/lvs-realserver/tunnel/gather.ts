@@ -1,8 +1,8 @@
-import type { Interface } from '../../../parsers/host/interface.ts'
-import type { Deadline } from '../../../probe/deadline.ts'
-import { readFouPorts } from '../../../probe/host/iproute.ts'
-import type { Probes } from '../../../probe/probes.ts'
-import { readSetting } from '../../kernel/gather.ts'
+import type { Deadline } from '@lvs/plugin'
+import type { Interface } from '#parsers/host/interface.ts'
+import { readFouPorts } from '#probe/host/iproute.ts'
+import type { Probes } from '#probe/probes.ts'
+import { readSetting } from '#shared/kernel/gather.ts'
 import type { LocalFacts, Target } from '../facts.ts'
 import { isTunnel } from '../interfaces/director-links.ts'
 

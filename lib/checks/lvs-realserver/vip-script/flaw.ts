@@ -1,7 +1,6 @@
-import { type Action, fix, runCommand } from '../../../core/action.ts'
-import { quoteWord } from '../../../core/shell-word.ts'
-import { quote } from '../../../core/text.ts'
-import type { Flaw } from '../../../parsers/host/boot/script-flaw.ts'
+import { quote, quoteWord } from '@lvs/plugin/text'
+import { type Action, fix, runCommand } from '#core/action.ts'
+import type { Flaw } from '#parsers/host/script/script-flaw.ts'
 
 /** Follows the name of the script. */
 export function describeFlaw({ reason, line = 1, interpreter = '' }: Flaw): string {

@@ -1,9 +1,9 @@
 import { resolve } from 'node:path'
-import type { Deadline } from '../../../probe/deadline.ts'
-import { findFlaw, scriptLimit } from '../../../probe/host/script-flaw.ts'
-import { success } from '../../../probe/outcome.ts'
-import type { Probes } from '../../../probe/probes.ts'
-import { compareWithBackup } from '../../keepalived-config/backup/gather.ts'
+import type { Deadline } from '@lvs/plugin'
+import { compareWithBackup } from '#keepalived-config/backup/gather.ts'
+import { findFlaw, scriptLimit } from '#probe/host/script-flaw.ts'
+import { success } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
 import type { ScriptFacts } from '../facts.ts'
 
 /** Reads the script, but never runs it. */

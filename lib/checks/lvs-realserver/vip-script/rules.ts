@@ -1,6 +1,6 @@
-import { makeReporter } from '../../../core/finding.ts'
-import { cannotTell, type Rules } from '../../../core/rule.ts'
-import { backupRules } from '../../keepalived-config/backup/rules.ts'
+import { makeReporter } from '#core/finding.ts'
+import { cannotTell, type Rules } from '#core/rule.ts'
+import { backupRules } from '#keepalived-config/backup/rules.ts'
 
 const reads = ['vip script'] as const
 

@@ -1,9 +1,9 @@
-import { parseAddress } from '../../../core/address.ts'
-import { type LocalRoute, localRouteOf, parseLocalRoutes } from '../../../parsers/host/local-route.ts'
-import type { Deadline } from '../../../probe/deadline.ts'
-import { askIp } from '../../../probe/host/iproute.ts'
-import { type Outcome, success } from '../../../probe/outcome.ts'
-import type { Probes } from '../../../probe/probes.ts'
+import type { Deadline } from '@lvs/plugin'
+import { parseAddress } from '#core/address.ts'
+import { type LocalRoute, localRouteOf, parseLocalRoutes } from '#parsers/host/local-route.ts'
+import { askIp } from '#probe/host/iproute.ts'
+import { type Outcome, success } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
 import type { LocalFacts } from '../facts.ts'
 
 /** The local routes decide which packets the kernel accepts: for addresses in use, and for whole networks. */

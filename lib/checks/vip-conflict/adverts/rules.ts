@@ -1,4 +1,4 @@
-import type { Rules } from '../../../core/rule.ts'
+import type { Rules } from '#core/rule.ts'
 
 /** VRRP adverts and their VRIDs. */
 export const advertRules = {

@@ -1,5 +1,5 @@
-import { cannotTell, type Rules } from '../../../core/rule.ts'
-import { declareValues } from '../../../core/values.ts'
+import { cannotTell, type Rules } from '#core/rule.ts'
+import { declareValues } from '#core/values.ts'
 
 interface DuplicateValues {
   readonly address?: string

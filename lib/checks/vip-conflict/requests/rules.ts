@@ -1,4 +1,4 @@
-import { cannotTell, type Rules } from '../../../core/rule.ts'
+import { cannotTell, type Rules } from '#core/rule.ts'
 
 /** The check cannot ask which hosts hold a VIP. */
 export const requestRules = {

@@ -1,9 +1,10 @@
-import { parseEndpoint } from '../../../core/endpoint.ts'
-import { type About, combineProblems, type Finding, type Reporter } from '../../../core/finding.ts'
-import type { Metric } from '../../../core/metric.ts'
-import { hostAt, type Phrase, say } from '../../../core/phrase.ts'
-import type { Timed, TlsFacts } from '../../../probe/net/connection-facts.ts'
-import { overload } from '../../../probe/overload.ts'
+import { type Metric, type Phrase, say } from '@lvs/plugin'
+import { overload } from '@lvs/plugin/runner'
+import { parseEndpoint } from '#core/endpoint.ts'
+import { type About, combineProblems, type Reporter } from '#core/finding.ts'
+import { hostAt } from '#core/phrase.ts'
+import type { Finding } from '#findings.ts'
+import type { Timed, TlsFacts } from '#probe/net/connection-facts.ts'
 import type { ServiceOptions } from '../options.ts'
 import { report, type serviceRules } from '../rules.ts'
 
@@ -65,7 +66,7 @@ export function describeServer(endpoint: string, about: About): Addressee {
   return {
     name: hostAt(about.host, endpoint),
     report(rule, text, facts) {
-      const finding: Finding = report(rule, text, { ...facts, about, clients: 'nothing yet' })
+      const finding = report(rule, text, { ...facts, about, clients: 'nothing yet' })
       return { ...finding, values: { port, ...finding.values } }
     },
   }

@@ -1,5 +1,5 @@
-import { cannotTell, type Rules } from '../../../core/rule.ts'
-import { declareValues } from '../../../core/values.ts'
+import { cannotTell, type Rules } from '#core/rule.ts'
+import { declareValues } from '#core/values.ts'
 
 /** These symptoms explain no other problem. */
 export const noService = { basis: 'observed', shows: 'service', breaks: [], clients: 'all fail' } as const

@@ -1,6 +1,6 @@
-import { noteGap } from '../../../probe/gaps.ts'
-import { failure } from '../../../probe/outcome.ts'
-import type { Probes } from '../../../probe/probes.ts'
+import { noteGap } from '#probe/gaps.ts'
+import { failure } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
 import type { ServiceFacts, TcpAttempt } from '../facts.ts'
 import { adviseGrant } from './words.ts'
 

@@ -1,6 +1,6 @@
-import type { Pause } from '../../../core/replication.ts'
-import type { Rules } from '../../../core/rule.ts'
-import { declareValues } from '../../../core/values.ts'
+import type { Pause } from '#core/replication.ts'
+import type { Rules } from '#core/rule.ts'
+import { declareValues } from '#core/values.ts'
 
 const ofDatabase = { state: 'WARNING', basis: 'observed', breaks: [], traits: ['of database'] } as const
 

@@ -1,6 +1,6 @@
-import { type Action, fix, look, orElse } from '../../../core/action.ts'
-import type { Replication } from '../../../core/replication.ts'
-import type { Stall } from '../../../parsers/exchange/condition.ts'
+import { type Action, fix, look, orElse } from '#core/action.ts'
+import type { Replication } from '#core/replication.ts'
+import type { Stall } from '#parsers/exchange/condition.ts'
 
 /** @param name the replica */
 export function adviseOnReplication(

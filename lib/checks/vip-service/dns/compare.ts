@@ -1,7 +1,7 @@
-import { parseNetwork } from '../../../core/address.ts'
-import { isInSubnet } from '../../../core/subnet.ts'
-import { shorten } from '../../../core/text.ts'
-import type { DnsQuestion, DnsRecord, DnsResponse } from '../../../parsers/dns/message.ts'
+import { shorten } from '@lvs/plugin/text'
+import { parseNetwork } from '#core/address.ts'
+import { isInSubnet } from '#core/subnet.ts'
+import type { DnsQuestion, DnsRecord, DnsResponse } from '#parsers/dns/message.ts'
 import type { DnsAnswer } from './facts.ts'
 
 const mostShown: number = 3

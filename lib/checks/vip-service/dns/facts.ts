@@ -1,5 +1,5 @@
-import type { DnsQuestion, DnsResponse } from '../../../parsers/dns/message.ts'
-import type { Failure } from '../../../probe/outcome.ts'
+import type { DnsQuestion, DnsResponse } from '#parsers/dns/message.ts'
+import type { Failure } from '#probe/outcome.ts'
 import type { ServiceFacts } from '../facts.ts'
 import type { DatagramAttempt } from '../udp/facts.ts'
 

@@ -1,6 +1,6 @@
-import { parseAddress, parseNetwork } from '../../../core/address.ts'
-import { explainLongName } from '../../../core/endpoint.ts'
-import type { Kind } from '../../../runtime/cli/option.ts'
+import type { Kind } from '@lvs/plugin'
+import { parseAddress, parseNetwork } from '#core/address.ts'
+import { explainLongName } from '#core/endpoint.ts'
 
 /** A name without its last dot, the root, or an address. */
 export const queryName: Kind<string> = {

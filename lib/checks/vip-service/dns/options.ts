@@ -1,6 +1,4 @@
-import type { Given } from '../../../runtime/cli/common.ts'
-import { flag, many, single, withDefault } from '../../../runtime/cli/option.ts'
-import { choice, port } from '../../../runtime/cli/option-types.ts'
+import { choice, flag, type Given, many, port, single, withDefault } from '@lvs/plugin'
 import { checkThresholds, serviceOptions, withoutTls } from '../options.ts'
 import { tcpOptions } from '../tcp/options.ts'
 import { queryName, recordData, recordType, responseCode } from './option-types.ts'

@@ -1,4 +1,4 @@
-import type { Rules } from '../../../core/rule.ts'
+import type { Rules } from '#core/rule.ts'
 import { noService, wrongAnswer } from '../connection/rules.ts'
 
 /** A name server answers, but not as expected. */

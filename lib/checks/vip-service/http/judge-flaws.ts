@@ -1,7 +1,9 @@
-import { fix } from '../../../core/action.ts'
-import { type About, type Finding, group } from '../../../core/finding.ts'
-import { joinWords, plural } from '../../../core/text.ts'
-import { flaws } from '../../../parsers/http/flaws.ts'
+import { group } from '@lvs/plugin'
+import { joinWords, plural } from '@lvs/plugin/text'
+import { fix } from '#core/action.ts'
+import type { About } from '#core/finding.ts'
+import type { Finding } from '#findings.ts'
+import { flaws } from '#parsers/http/flaws.ts'
 import type { HttpAttempt, ServiceFacts } from '../facts.ts'
 import { report } from '../rules.ts'
 

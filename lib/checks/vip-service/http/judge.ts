@@ -1,12 +1,19 @@
-import { fix, look } from '../../../core/action.ts'
-import { parseAddress } from '../../../core/address.ts'
-import { type About, type Finding, state } from '../../../core/finding.ts'
-import type { Metric } from '../../../core/metric.ts'
-import { type Phrase, say } from '../../../core/phrase.ts'
-import { alerts, describeRange, formatNumber } from '../../../core/range.ts'
-import type { State } from '../../../core/state.ts'
-import { count, quote, shorten } from '../../../core/text.ts'
-import { admitStatus, admitUrl } from '../../../parsers/foreign/admit.ts'
+import {
+  alerts,
+  describeRange,
+  formatNumber,
+  type Metric,
+  type Phrase,
+  type State,
+  say,
+  state,
+} from '@lvs/plugin'
+import { count, quote, shorten } from '@lvs/plugin/text'
+import { fix, look } from '#core/action.ts'
+import { parseAddress } from '#core/address.ts'
+import type { About } from '#core/finding.ts'
+import type { Finding } from '#findings.ts'
+import { admitStatus, admitUrl } from '#parsers/foreign/admit.ts'
 import {
   type Addressee,
   type AttemptVerdict,

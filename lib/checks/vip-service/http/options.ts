@@ -1,7 +1,6 @@
-import { joinWords } from '../../../core/text.ts'
-import type { Given } from '../../../runtime/cli/common.ts'
-import { flag, many, single, withDefault } from '../../../runtime/cli/option.ts'
-import { file, host, integer, port, text } from '../../../runtime/cli/option-types.ts'
+import { file, flag, type Given, integer, many, port, single, text, withDefault } from '@lvs/plugin'
+import { joinWords } from '@lvs/plugin/text'
+import { host } from '#runtime/address-kinds.ts'
 import {
   age,
   credentials,

@@ -1,5 +1,5 @@
-import { formatEndpoint } from '../../../core/endpoint.ts'
-import { parseState, type State } from '../../../core/state.ts'
+import { parseState, type State } from '@lvs/plugin'
+import { formatEndpoint } from '#core/endpoint.ts'
 import type { HttpGiven } from './options.ts'
 
 /** The address or name to connect to. */

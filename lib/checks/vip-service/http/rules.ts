@@ -1,5 +1,5 @@
-import type { Rules } from '../../../core/rule.ts'
-import { declareValues } from '../../../core/values.ts'
+import type { Rules } from '#core/rule.ts'
+import { declareValues } from '#core/values.ts'
 import { wrongAnswer } from '../connection/rules.ts'
 
 /** A web server answers, but not as expected. */

@@ -1,11 +1,11 @@
-import { fix } from '../../../core/action.ts'
-import { type Endpoint, formatEndpoint } from '../../../core/endpoint.ts'
-import { quote } from '../../../core/text.ts'
-import type { Model, Question, VirtualServer } from '../../../parsers/keepalived/model.ts'
-import type { Deadline } from '../../../probe/deadline.ts'
-import { readModel } from '../../../probe/host/config-model.ts'
-import { failure, type Outcome, success } from '../../../probe/outcome.ts'
-import type { Probes } from '../../../probe/probes.ts'
+import type { Deadline } from '@lvs/plugin'
+import { quote } from '@lvs/plugin/text'
+import { fix } from '#core/action.ts'
+import { type Endpoint, formatEndpoint } from '#core/endpoint.ts'
+import type { Model, Question, VirtualServer } from '#parsers/keepalived/model.ts'
+import { readModel } from '#probe/host/config-model.ts'
+import { failure, type Outcome, success } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
 import type { AskedService } from '../facts.ts'
 import type { ServiceOptions } from '../options.ts'
 
@@ -47,7 +47,7 @@ async function findVirtualServers(
   { config = '' }: ConfigChoice,
   { host, port, protocol = 'TCP', model }: AskedService,
 ): Promise<Outcome<readonly VirtualServer[]>> {
-  const { serves } = await import('../../../parsers/keepalived/services.ts')
+  const { serves } = await import('#parsers/keepalived/services.ts')
   const found = (model?.virtualServers ?? []).filter(each => serves(each, { host, port, protocol }))
   if (found.length > 0) return success(found)
   const text = `${quote(config)} contains no virtual server ${formatEndpoint(host, port)} over ${protocol}`

@@ -1,18 +1,11 @@
-import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
-import { addressesOf } from '../../../core/address.ts'
-import { parseEndpoint } from '../../../core/endpoint.ts'
-import {
-  type About,
-  type Finding,
-  group,
-  state,
-  statementsOf,
-  withoutMetrics,
-  worstFirst,
-} from '../../../core/finding.ts'
-import { hostAt, listPhrases, type Phrase, say } from '../../../core/phrase.ts'
-import { quoteWord } from '../../../core/shell-word.ts'
-import { count, joinWords, plural } from '../../../core/text.ts'
+import { group, type Phrase, say, state, statementsOf, worstFirst } from '@lvs/plugin'
+import { count, joinWords, plural, quoteWord } from '@lvs/plugin/text'
+import { type Action, elsewhere, fix, look } from '#core/action.ts'
+import { addressesOf } from '#core/address.ts'
+import { parseEndpoint } from '#core/endpoint.ts'
+import { type About, withoutMetrics } from '#core/finding.ts'
+import { hostAt, listPhrases } from '#core/phrase.ts'
+import type { Finding } from '#findings.ts'
 import {
   type AttemptVerdict,
   formatSeconds,

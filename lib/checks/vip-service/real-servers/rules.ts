@@ -1,5 +1,5 @@
-import type { Rules } from '../../../core/rule.ts'
-import { declareValues } from '../../../core/values.ts'
+import type { Rules } from '#core/rule.ts'
+import { declareValues } from '#core/values.ts'
 import { noService } from '../connection/rules.ts'
 import type { ConnectionValues } from '../vip/rules.ts'
 

@@ -1,8 +1,9 @@
-import { fix, look } from '../../../core/action.ts'
-import type { About, Finding } from '../../../core/finding.ts'
-import { say } from '../../../core/phrase.ts'
-import { quote } from '../../../core/text.ts'
-import { admit } from '../../../parsers/foreign/admit.ts'
+import { say } from '@lvs/plugin'
+import { quote } from '@lvs/plugin/text'
+import { fix, look } from '#core/action.ts'
+import type { About } from '#core/finding.ts'
+import type { Finding } from '#findings.ts'
+import { admit } from '#parsers/foreign/admit.ts'
 import {
   type Addressee,
   type AttemptVerdict,

@@ -1,16 +1,18 @@
-import { protocols } from '../../../parsers/exchange/standing.ts'
-import type { Given } from '../../../runtime/cli/common.ts'
-import { flag, many, single, withDefault } from '../../../runtime/cli/option.ts'
 import {
   choice,
-  endpoint,
   file,
-  host,
+  flag,
+  type Given,
   integer,
+  many,
   port,
   seconds,
+  single,
   text,
-} from '../../../runtime/cli/option-types.ts'
+  withDefault,
+} from '@lvs/plugin'
+import { protocols } from '#parsers/exchange/standing.ts'
+import { endpoint, host } from '#runtime/address-kinds.ts'
 import { expectedText, stateWord } from '../option-types.ts'
 import { certificateOption, checkThresholds, proxyOptions, serviceOptions, tlsOptions } from '../options.ts'
 

@@ -1,4 +1,4 @@
-import type { Rules } from '../../../core/rule.ts'
+import type { Rules } from '#core/rule.ts'
 import { wrongAnswer } from '../connection/rules.ts'
 
 /** A server answers with --tcp or --udp, but not as expected. */

@@ -1,8 +1,7 @@
-import { decodeSavedText } from '../../../core/saved-text.ts'
-import { quote } from '../../../core/text.ts'
-import type { TlsRequest } from '../../../probe/net/target.ts'
-import { failure, type Outcome, success } from '../../../probe/outcome.ts'
-import type { Probes } from '../../../probe/probes.ts'
+import { decodeSavedText, quote } from '@lvs/plugin/text'
+import type { TlsRequest } from '#probe/net/target.ts'
+import { failure, type Outcome, success } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
 import { addPastedCause } from '../http/gather/secret-line.ts'
 import type { ServiceOptions } from '../options.ts'
 

@@ -1,4 +1,4 @@
-import type { Rules } from '../../../core/rule.ts'
+import type { Rules } from '#core/rule.ts'
 import { wrongAnswer } from '../connection/rules.ts'
 
 /** The certificate of a server. */

@@ -1,5 +1,5 @@
-import type { Range } from '../../../core/range.ts'
-import type { Timed } from '../../../probe/net/connection-facts.ts'
+import type { Range } from '@lvs/plugin'
+import type { Timed } from '#probe/net/connection-facts.ts'
 import type { Conversation, ServiceFacts } from '../facts.ts'
 
 /** One request from one source port, with all its repetitions. */

@@ -1,11 +1,11 @@
 /** What --udp and --dns have in common. */
 
-import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
-import { formatEndpoint, parseEndpoint } from '../../../core/endpoint.ts'
-import { type Finding, statementsOf } from '../../../core/finding.ts'
-import { hostAt, listPhrases, type Phrase, say } from '../../../core/phrase.ts'
-import { quoteWord } from '../../../core/shell-word.ts'
-import { joinWords, plural } from '../../../core/text.ts'
+import { type Phrase, say, statementsOf } from '@lvs/plugin'
+import { joinWords, plural, quoteWord } from '@lvs/plugin/text'
+import { type Action, elsewhere, fix, look } from '#core/action.ts'
+import { formatEndpoint, parseEndpoint } from '#core/endpoint.ts'
+import { hostAt, listPhrases } from '#core/phrase.ts'
+import type { Finding } from '#findings.ts'
 import {
   type Addressee,
   type AttemptVerdict,

@@ -1,4 +1,4 @@
-import type { Kind } from '../../../runtime/cli/option.ts'
+import type { Kind } from '@lvs/plugin'
 import { postData } from '../option-types.ts'
 
 /** The most that one datagram can carry over IPv4. */

@@ -1,6 +1,4 @@
-import type { Given } from '../../../runtime/cli/common.ts'
-import { flag, many, single } from '../../../runtime/cli/option.ts'
-import { port, range } from '../../../runtime/cli/option-types.ts'
+import { flag, type Given, many, port, range, single } from '@lvs/plugin'
 import { expectedText } from '../option-types.ts'
 import { checkThresholds, serviceOptions, withoutTls } from '../options.ts'
 import { tcpOptions, vipOf } from '../tcp/options.ts'

@@ -1,4 +1,4 @@
-import type { Rules } from '../../../core/rule.ts'
+import type { Rules } from '#core/rule.ts'
 import { noService } from '../connection/rules.ts'
 
 /** What only datagrams can show, with --udp and --dns. */

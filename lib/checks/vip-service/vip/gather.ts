@@ -1,10 +1,10 @@
-import type { Protocol } from '../../../core/service.ts'
-import type { Table } from '../../../parsers/ipvs/table.ts'
-import type { Deadline } from '../../../probe/deadline.ts'
-import { findOwnAddresses } from '../../../probe/host/own-address.ts'
-import { resolve } from '../../../probe/net/resolve.ts'
-import type { Target } from '../../../probe/net/target.ts'
-import type { Probes } from '../../../probe/probes.ts'
+import type { Deadline } from '@lvs/plugin'
+import type { Protocol } from '#core/service.ts'
+import type { Table } from '#parsers/ipvs/table.ts'
+import { findOwnAddresses } from '#probe/host/own-address.ts'
+import { resolve } from '#probe/net/resolve.ts'
+import type { Target } from '#probe/net/target.ts'
+import type { Probes } from '#probe/probes.ts'
 import type { OwnVip } from '../facts.ts'
 
 /**
@@ -23,7 +23,7 @@ export async function findOwnVip(
   const known = await findOwnAddresses(addresses.value, probes, deadline)
   const [own, ...others] = addresses.value.map(each => known.get(each))
   if (own === undefined || others.includes(undefined)) return undefined
-  const { readProcTable } = await import('../../../probe/host/ipvs.ts')
+  const { readProcTable } = await import('#probe/host/ipvs.ts')
   const found = await readProcTable(undefined, probes)
   const table = found.ok && found.value !== 'no-module' ? found.value.table : undefined
   return {

@@ -1,12 +1,12 @@
-import { cannotTell, type RuleId, type Rules } from '../../../core/rule.ts'
-import { declareValues } from '../../../core/values.ts'
-import { pingRules } from '../../vip-ping/rules.ts'
+import { cannotTell, type Rules } from '#core/rule.ts'
+import { declareValues } from '#core/values.ts'
+import { pingRules } from '#vip-ping/rules.ts'
 import { noService } from '../connection/rules.ts'
 
 /** What the connections to a service have in common. */
 export type ConnectionValues = {
   /** The rule of most failures. */
-  readonly reason?: RuleId
+  readonly reason?: string
   readonly symptom?: string
   readonly isConnected?: boolean
   /** The server itself has explained the failure. */

@@ -1,23 +1,25 @@
-import { directorOptions } from '../../../checks/lvs-director/options.ts'
-import { listExpected } from '../../../checks/lvs-realserver/expected/gather.ts'
-import type { Target } from '../../../checks/lvs-realserver/facts.ts'
-import { realServerOptions } from '../../../checks/lvs-realserver/options.ts'
-import { lacksKeepalived, listOtherServers } from '../../../checks/other-servers/find.ts'
-import { fix } from '../../../core/action.ts'
-import type { Protocol } from '../../../core/service.ts'
-import { splitWords } from '../../../core/shell-word.ts'
-import { type Line, listLines } from '../../../parsers/host/boot/lines.ts'
-import type { Interface } from '../../../parsers/host/interface.ts'
-import type { Model } from '../../../parsers/keepalived/model.ts'
-import { filesOf } from '../../../parsers/keepalived/read-config.ts'
-import type { Deadline } from '../../../probe/deadline.ts'
-import { readWhole } from '../../../probe/host/config-model.ts'
-import { readInterfaces } from '../../../probe/host/iproute.ts'
-import { type ConfigLocation, locateByOptions, readLocated } from '../../../probe/host/keepalived-config.ts'
-import { failure, type Outcome, success } from '../../../probe/outcome.ts'
-import type { Probes } from '../../../probe/probes.ts'
-import { parseCall } from '../../../runtime/extra-opts/expand.ts'
+import { fix, type Protocol } from '@lvs/checks/core'
+import type { Target } from '@lvs/checks/facts'
+import { listExpected } from '@lvs/checks/helpers'
+import { directorOptions, realServerOptions } from '@lvs/checks/options'
+import { filesOf, type Interface, type Model } from '@lvs/checks/parsers'
+import {
+  type ConfigLocation,
+  failure,
+  locateByOptions,
+  type Outcome,
+  type Probes,
+  readInterfaces,
+  readLocated,
+  readWhole,
+  success,
+} from '@lvs/checks/probe'
+import { lacksKeepalived, listOtherServers } from '@lvs/checks/shared'
+import type { Deadline } from '@lvs/plugin'
+import { splitWords } from '@lvs/plugin/text'
+import { type Line, listLines } from '#parsers/boot/lines.ts'
 import { findOwnCalls } from '../own-calls.ts'
+import { parseCall } from '../parse-call.ts'
 
 /** What a host does in its cluster. A director may be a real server too. */
 export interface Roles {

@@ -1,7 +1,7 @@
-import type { Boot } from '../../../probe/host/boot/boot.ts'
-import type { Effect, Obstacle } from '../../../probe/host/boot/effect.ts'
-import type { Topic } from '../../../probe/host/boot/files.ts'
-import type { Fate, Need } from '../../wire/boot.ts'
+import type { Boot } from '#probe/boot/boot.ts'
+import type { Effect, Obstacle } from '#probe/boot/effect.ts'
+import type { Topic } from '#probe/boot/files.ts'
+import type { Fate, Need } from '#wire/boot.ts'
 
 /** A fate, and the kinds of files that could change it if they were readable. */
 export type Found = Fate & { readonly topics?: readonly Topic[] }

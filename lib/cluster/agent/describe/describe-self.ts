@@ -1,37 +1,40 @@
 import { resolve } from 'node:path'
-import { listWithoutDefault } from '../../../balancers/proxy/defaults.ts'
-import { listEntrances, listProxiedPorts } from '../../../balancers/proxy/running.ts'
-import { type DirectorOptions, directorOptions } from '../../../checks/lvs-director/options.ts'
-import { kernelTable, lacksKeepalived, noKeepalived } from '../../../checks/other-servers/find.ts'
-import { fix, look } from '../../../core/action.ts'
-import { addressesOf, isOfLoopback, vipsOf } from '../../../core/address.ts'
-import { undefinedIfEmpty } from '../../../core/lists.ts'
-import { quoteWord, splitWords } from '../../../core/shell-word.ts'
-import { networkOf } from '../../../core/subnet.ts'
-import type { DescribedModel, OtherServer } from '../../../parsers/keepalived/configuration.ts'
-import type { ReadConfig } from '../../../parsers/keepalived/read.ts'
-import { listVipsWithoutVrrp } from '../../../parsers/keepalived/services.ts'
-import type { ConfigFiles } from '../../../parsers/keepalived/sources.ts'
-import type { Deadline } from '../../../probe/deadline.ts'
-import { readWhole } from '../../../probe/host/config-model.ts'
-import { readDevices } from '../../../probe/host/devices.ts'
-import { findKeepalived } from '../../../probe/host/keepalived.ts'
+import { listEntrances, listProxiedPorts } from '@lvs/checks/balancers'
+import { addressesOf, fix, isOfLoopback, look, networkOf, undefinedIfEmpty, vipsOf } from '@lvs/checks/core'
+import { type DirectorOptions, directorOptions } from '@lvs/checks/options'
+import {
+  type ConfigFiles,
+  type DescribedModel,
+  listVipsWithoutVrrp,
+  type OtherServer,
+  type ReadConfig,
+} from '@lvs/checks/parsers'
 import {
   type ConfigLocation,
+  failure,
+  findKeepalived,
   findKeepalivedOf,
   findManager,
+  forFirstLook,
   locateByOptions,
+  type Outcome,
+  type Probes,
+  readDevices,
+  readHostName,
+  readLocalAddresses,
   readLocated,
-} from '../../../probe/host/keepalived-config.ts'
-import { startsAtBoot } from '../../../probe/host/keepalived-service.ts'
-import { readLocalAddresses } from '../../../probe/host/local-addresses.ts'
-import { readSockets } from '../../../probe/host/sockets.ts'
-import { readHostName } from '../../../probe/host/text-file.ts'
-import { failure, type Outcome, success, valueIfOk } from '../../../probe/outcome.ts'
-import type { Probes } from '../../../probe/probes.ts'
-import { forFirstLook } from '../../../probe/share.ts'
-import { parseCall } from '../../../runtime/extra-opts/expand.ts'
-import { mostListed } from '../../wire/description/most-listed.ts'
+  readSockets,
+  readWhole,
+  startsAtBoot,
+  success,
+  valueIfOk,
+} from '@lvs/checks/probe'
+import { kernelTable, lacksKeepalived, noKeepalived } from '@lvs/checks/shared'
+import type { Deadline } from '@lvs/plugin'
+import { quoteWord, splitWords } from '@lvs/plugin/text'
+import { listWithoutDefault } from '#balancers/proxy/defaults.ts'
+import { mostListed } from '#wire/description/most-listed.ts'
+import { parseCall } from '../parse-call.ts'
 import { findLoad } from './load.ts'
 import { describeOthers } from './other-servers.ts'
 import { reuseDescription } from './reuse.ts'

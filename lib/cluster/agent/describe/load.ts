@@ -1,20 +1,20 @@
-import { findLoaded, findStartTime, listLoads } from '../../../checks/lvs-director/daemon/config-loaded.ts'
-import { findNewest } from '../../../checks/lvs-director/daemon/gather/expected.ts'
-import type { DirectorOptions } from '../../../checks/lvs-director/options.ts'
-import { keepalivedUnit } from '../../../core/systems.ts'
-import { filesOf } from '../../../parsers/keepalived/read-config.ts'
-import type { ConfigFiles } from '../../../parsers/keepalived/sources.ts'
-import type { LogLine } from '../../../parsers/log/event.ts'
-import { findReloads, reloadOf } from '../../../parsers/log/reloads.ts'
-import type { Deadline } from '../../../probe/deadline.ts'
-import type { KeepalivedReading } from '../../../probe/host/keepalived.ts'
-import { readLogOf } from '../../../probe/host/keepalived-log.ts'
-import type { Manager } from '../../../probe/host/keepalived-manager.ts'
-import { readUptime } from '../../../probe/host/processes.ts'
-import { readLastReload } from '../../../probe/host/systemd.ts'
-import { type Outcome, success, valueIfOk } from '../../../probe/outcome.ts'
-import type { Probes } from '../../../probe/probes.ts'
-import type { Description } from '../../wire/description/description.ts'
+import { keepalivedUnit } from '@lvs/checks/core'
+import { findLoaded, findNewest, findStartTime, listLoads } from '@lvs/checks/helpers'
+import type { DirectorOptions } from '@lvs/checks/options'
+import { type ConfigFiles, filesOf, findReloads, type LogLine, reloadOf } from '@lvs/checks/parsers'
+import {
+  type KeepalivedReading,
+  type Manager,
+  type Outcome,
+  type Probes,
+  readLastReload,
+  readLogOf,
+  readUptime,
+  success,
+  valueIfOk,
+} from '@lvs/checks/probe'
+import type { Deadline } from '@lvs/plugin'
+import type { Description } from '#wire/description/description.ts'
 
 /** Reads the log only if a file is newer than the process. */
 export async function findLoad(

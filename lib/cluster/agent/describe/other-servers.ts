@@ -1,11 +1,15 @@
-import { compare } from '../../../checks/ipvs-drift/compare/compare.ts'
-import { type DirectorSetup, findOtherServers, kernelTable } from '../../../checks/other-servers/find.ts'
-import { followEntries, type KnownEntry } from '../../../checks/other-servers/history.ts'
-import { undefinedIfEmpty } from '../../../core/lists.ts'
-import { toVirtualServer } from '../../../parsers/ipvs/virtual-servers.ts'
-import type { OtherServer } from '../../../parsers/keepalived/configuration.ts'
-import type { Deadline } from '../../../probe/deadline.ts'
-import type { Probes } from '../../../probe/probes.ts'
+import { undefinedIfEmpty } from '@lvs/checks/core'
+import { compare } from '@lvs/checks/helpers'
+import { type OtherServer, toVirtualServer } from '@lvs/checks/parsers'
+import type { Probes } from '@lvs/checks/probe'
+import {
+  type DirectorSetup,
+  findOtherServers,
+  followEntries,
+  type KnownEntry,
+  kernelTable,
+} from '@lvs/checks/shared'
+import type { Deadline } from '@lvs/plugin'
 
 const recentMs: number = 3_600_000
 

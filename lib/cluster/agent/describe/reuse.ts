@@ -1,8 +1,7 @@
 /** A director sends its description in each look, but it seldom changes. To write it needs the schemas, and the compression. */
 
-import { openStored, type Storing } from '../../../probe/files/stored-file.ts'
-import { storedFiles } from '../../../probe/files/stored-files.ts'
-import { version } from '../../../runtime/version.ts'
+import { openStored, type Storing, storedFiles } from '@lvs/checks/probe'
+import { version } from '@lvs/checks/runtime'
 import type { Self } from './write-self.ts'
 
 /**

@@ -1,12 +1,9 @@
-import { toModel } from '../../../parsers/ipvs/virtual-servers.ts'
-import type { OtherServer } from '../../../parsers/keepalived/configuration.ts'
-import type { KnownFiles } from '../../../parsers/keepalived/read.ts'
-import { readFiles } from '../../../parsers/keepalived/read-config.ts'
-import { withoutSecrets } from '../../../parsers/keepalived/without-secrets.ts'
-import { type Outcome, success } from '../../../probe/outcome.ts'
-import { makeOutline } from '../../../simulation/reload/make-outline.ts'
-import type { OwnDescription } from '../../wire/description/description.ts'
-import { writeDescription } from '../../wire/description/write.ts'
+import { type KnownFiles, type OtherServer, readFiles, toModel } from '@lvs/checks/parsers'
+import { type Outcome, success } from '@lvs/checks/probe'
+import { withoutSecrets } from '#parsers/keepalived/without-secrets.ts'
+import { makeOutline } from '#simulation/reload/make-outline.ts'
+import type { OwnDescription } from '#wire/description/description.ts'
+import { writeDescription } from '#wire/description/write.ts'
 import { listMistakes } from './mistakes.ts'
 
 /** All that a description is made of. The files contain secrets. */

@@ -1,9 +1,8 @@
 /** A database with a full disk still answers, and its log is often on that disk too. So only the free space shows the fault. */
 
 import { basename } from 'node:path'
-import { findLack } from '../../../probe/host/resources.ts'
-import { readTextOrEmpty } from '../../../probe/host/text-file.ts'
-import type { Probes } from '../../../probe/probes.ts'
+import { type Probes, readTextOrEmpty } from '@lvs/checks/probe'
+import { findLack } from '#probe/resources.ts'
 import type { UsedDisk } from './facts.ts'
 
 const usualFolders: ReadonlyMap<string, string> = new Map([

@@ -1,8 +1,8 @@
-import type { Complaint } from '../../../balancers/proxy/proxy.ts'
-import type { About } from '../../../core/finding.ts'
-import type { ListenQueue } from '../../../parsers/host/resources.ts'
-import type { Rise } from '../../../probe/host/counter-memory.ts'
-import type { PortUse, TightDisk, Use } from '../../../probe/host/resources.ts'
+import type { Complaint } from '@lvs/checks/balancers'
+import type { About } from '@lvs/checks/core'
+import type { Rise } from '@lvs/checks/probe'
+import type { ListenQueue } from '#parsers/host/resources.ts'
+import type { PortUse, TightDisk, Use } from '#probe/resources.ts'
 
 /** Close to a limit. */
 export const nearShare: number = 0.9

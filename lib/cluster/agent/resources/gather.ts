@@ -1,13 +1,15 @@
 /** The new errors of a program point to a resource, and its present state confirms that. So the alarm ends with the repair. */
 
-import { type Complaint, type ProxyNeeds, recentMs } from '../../../balancers/proxy/proxy.ts'
-import { formatReload } from '../../../balancers/proxy/reload.ts'
-import type { FoundProxy } from '../../../balancers/proxy/running.ts'
-import type { LocalFacts } from '../../../checks/lvs-realserver/facts.ts'
-import { readOpenFiles } from '../../../checks/lvs-realserver/path/gather/open-files.ts'
-import { aboutTargets } from '../../../checks/lvs-realserver/words.ts'
-import { limitSight } from '../../../probe/distrust.ts'
-import { findRises } from '../../../probe/host/counter-memory.ts'
+import {
+  type Complaint,
+  type FoundProxy,
+  formatReload,
+  type ProxyNeeds,
+  recentMs,
+} from '@lvs/checks/balancers'
+import type { LocalRealServerFacts as LocalFacts } from '@lvs/checks/facts'
+import { aboutTargets, readOpenFiles } from '@lvs/checks/helpers'
+import { findRises, limitSight, readUnitLog } from '@lvs/checks/probe'
 import {
   countSockets,
   findCrowdedPorts,
@@ -15,8 +17,7 @@ import {
   type GroupUse,
   readGroupUse,
   type Use,
-} from '../../../probe/host/resources.ts'
-import { readUnitLog } from '../../../probe/host/unit-log.ts'
+} from '#probe/resources.ts'
 import type { Context } from '../run-check.ts'
 import { markDataDisks } from './data-disks.ts'
 import { nearShare, type ProgramShortages, type Shortages, type UsedDisk } from './facts.ts'

@@ -1,13 +1,21 @@
-import { presentSeconds } from '../../../balancers/traffic/traffic.ts'
-import { describeWindow } from '../../../balancers/traffic/words.ts'
-import { raiseFileLimit, setSysctls } from '../../../checks/lasting.ts'
-import { type Action, fix, look, orElse, repeatFor, runCommand, untilReboot } from '../../../core/action.ts'
-import { type About, type Finding, state } from '../../../core/finding.ts'
-import { formatCount } from '../../../core/limits.ts'
-import { say, thisHost } from '../../../core/phrase.ts'
-import { quoteWord } from '../../../core/shell-word.ts'
-import { count, shorten } from '../../../core/text.ts'
-import { report } from '../../rules/cluster.ts'
+import { presentSeconds } from '@lvs/checks/balancers'
+import {
+  type About,
+  type Action,
+  fix,
+  look,
+  orElse,
+  repeatFor,
+  runCommand,
+  thisHost,
+  untilReboot,
+} from '@lvs/checks/core'
+import { raiseFileLimit, setSysctls } from '@lvs/checks/shared'
+import { say, state } from '@lvs/plugin'
+import { count, formatCount, quoteWord, shorten } from '@lvs/plugin/text'
+import { describeWindow } from '#balancers/traffic/words.ts'
+import { report } from '#rules/cluster.ts'
+import type { Finding } from '#rules/findings.ts'
 import { nearShare, type ProgramShortages, type Shortages, type UsedDisk } from './facts.ts'
 
 /** The facts that all these rules share. Its first parameter: clients meet the limit. */

@@ -1,16 +1,12 @@
 /** The full queue of a port drops new connections. The kernel counts that, so a look also sees a burst that has just ended. */
 
-import { presentSeconds } from '../../../balancers/traffic/traffic.ts'
-import type { LocalFacts } from '../../../checks/lvs-realserver/facts.ts'
-import { sumOf } from '../../../core/lists.ts'
-import { formats } from '../../../parsers/host/formats.ts'
-import { parseListenQueues } from '../../../parsers/host/resources.ts'
-import type { Deadline } from '../../../probe/deadline.ts'
-import type { Rise } from '../../../probe/host/counter-memory.ts'
-import { readKernelCounters } from '../../../probe/host/kernel-counters.ts'
-import { askProgram } from '../../../probe/host/sources.ts'
-import { valueIfOk } from '../../../probe/outcome.ts'
-import type { Probes } from '../../../probe/probes.ts'
+import { presentSeconds } from '@lvs/checks/balancers'
+import { sumOf } from '@lvs/checks/core'
+import type { LocalRealServerFacts as LocalFacts } from '@lvs/checks/facts'
+import { formats } from '@lvs/checks/parsers'
+import { askProgram, type Probes, type Rise, readKernelCounters, valueIfOk } from '@lvs/checks/probe'
+import type { Deadline } from '@lvs/plugin'
+import { parseListenQueues } from '#parsers/host/resources.ts'
 import type { Shortages } from './facts.ts'
 
 /** A client repeats a dropped packet after a second, so a few drops hurt little. */

@@ -1,7 +1,6 @@
 /** Finds the programs behind the ports that a check has looked at. */
-import { balancers } from '../../../balancers/balancers.ts'
-import { type FoundProxy, findProxies } from '../../../balancers/proxy/running.ts'
-import type { LocalFacts, Target } from '../../../checks/lvs-realserver/facts.ts'
+import { balancers, type FoundProxy, findProxies } from '@lvs/checks/balancers'
+import type { LocalRealServerFacts as LocalFacts, Target } from '@lvs/checks/facts'
 import type { Context } from '../run-check.ts'
 
 export interface Serving {

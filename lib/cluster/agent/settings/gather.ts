@@ -1,24 +1,24 @@
 /** The settings of this host, from what its checks have read. */
 
-import { listTableSettings } from '../../../balancers/ipvs/settings.ts'
-import { type FoundProxy, findProxies } from '../../../balancers/proxy/running.ts'
-import type { DriftFacts } from '../../../checks/ipvs-drift/facts.ts'
-import { findLoaded, listLoads } from '../../../checks/lvs-director/daemon/config-loaded.ts'
-import type { DirectorFacts } from '../../../checks/lvs-director/facts.ts'
-import type { DirectorOptions } from '../../../checks/lvs-director/options.ts'
-import { markTime, type Setting } from '../../../core/setting.ts'
-import { rulesFiles } from '../../../core/systems.ts'
-import { parseTimeouts } from '../../../parsers/ipvs/limits.ts'
-import { filesOf } from '../../../parsers/keepalived/read-config.ts'
-import { listKeepalivedSettings } from '../../../parsers/settings/keepalived.ts'
-import { parseLimitSettings } from '../../../parsers/settings/limits.ts'
-import { locateByOptions, readLocated } from '../../../probe/host/keepalived-config.ts'
-import { processOf } from '../../../probe/host/keepalived-process.ts'
-import { readProcess } from '../../../probe/host/processes.ts'
-import { parseTextFile } from '../../../probe/host/text-file.ts'
-import { valueIfOk } from '../../../probe/outcome.ts'
-import { readShared } from '../../../probe/share.ts'
-import type { Section } from '../../wire/settings/schema.ts'
+import { type FoundProxy, findProxies } from '@lvs/checks/balancers'
+import { markTime, rulesFiles, type Setting } from '@lvs/checks/core'
+import type { DirectorFacts, DriftFacts } from '@lvs/checks/facts'
+import { findLoaded, listLoads } from '@lvs/checks/helpers'
+import type { DirectorOptions } from '@lvs/checks/options'
+import { filesOf, parseTimeouts } from '@lvs/checks/parsers'
+import {
+  locateByOptions,
+  parseTextFile,
+  processOf,
+  readLocated,
+  readProcess,
+  readShared,
+  valueIfOk,
+} from '@lvs/checks/probe'
+import { listTableSettings } from '#balancers/ipvs/settings.ts'
+import { listKeepalivedSettings } from '#parsers/settings/keepalived.ts'
+import { parseLimitSettings } from '#parsers/settings/limits.ts'
+import type { Section } from '#wire/settings/schema.ts'
 import { readComplete } from '../describe/describe-self.ts'
 import { type Checked, factsOf, listRealServerFacts } from '../run-check.ts'
 import { gatherNetwork } from './network.ts'

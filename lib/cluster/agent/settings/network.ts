@@ -1,13 +1,19 @@
 /** The settings of the network of this host. */
 
-import { explainUnread } from '../../../checks/packet-filter/facts.ts'
-import { formatCount, limits } from '../../../core/limits.ts'
-import { unique } from '../../../core/lists.ts'
-import type { Setting } from '../../../core/setting.ts'
-import { networkOf } from '../../../core/subnet.ts'
-import { formats } from '../../../parsers/host/formats.ts'
-import { type Fields, objectsIn, parseObjects, textIn, textsIn } from '../../../parsers/host/json.ts'
-import { listFilterSettings } from '../../../parsers/settings/filter.ts'
+import { limits, networkOf, type Setting, unique } from '@lvs/checks/core'
+import { type Fields, formats, objectsIn, parseObjects, textIn, textsIn } from '@lvs/checks/parsers'
+import {
+  askIp,
+  askProgram,
+  type Failure,
+  failure,
+  readKernelFileStart,
+  readSockets,
+  valueIfOk,
+} from '@lvs/checks/probe'
+import { explainUnread } from '@lvs/checks/shared'
+import { formatCount } from '@lvs/plugin/text'
+import { listFilterSettings } from '#parsers/settings/filter.ts'
 import {
   fleetingLink,
   listAddressSettings,
@@ -16,12 +22,8 @@ import {
   parseNeighbourSettings,
   parseRouteSettings,
   parseRuleSettings,
-} from '../../../parsers/settings/network.ts'
-import { askIp } from '../../../probe/host/iproute.ts'
-import { readSockets } from '../../../probe/host/sockets.ts'
-import { askProgram, readKernelFileStart } from '../../../probe/host/sources.ts'
-import { type Failure, failure, valueIfOk } from '../../../probe/outcome.ts'
-import type { Section } from '../../wire/settings/schema.ts'
+} from '#parsers/settings/network.ts'
+import type { Section } from '#wire/settings/schema.ts'
 import type { Context } from '../run-check.ts'
 import type { Readings } from './readings.ts'
 import { makeSection } from './section.ts'

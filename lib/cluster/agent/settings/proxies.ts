@@ -1,19 +1,20 @@
 /** The files of HAProxy or nginx, and the addresses of the servers that they name. */
 
-import { balancers } from '../../../balancers/balancers.ts'
-import { findEdit, mostNeeds } from '../../../balancers/proxy/change.ts'
-import { ProxyFiles } from '../../../balancers/proxy/files.ts'
-import type { LocatedConfig } from '../../../balancers/proxy/proxy.ts'
-import { formatReload } from '../../../balancers/proxy/reload.ts'
-import { type FoundProxy, readConfig } from '../../../balancers/proxy/running.ts'
-import { splitAddress } from '../../../balancers/tree.ts'
-import { parseAddress } from '../../../core/address.ts'
-import { limits } from '../../../core/limits.ts'
-import { unique } from '../../../core/lists.ts'
-import { markTime, type Setting } from '../../../core/setting.ts'
-import { type Deadline, withinSeconds } from '../../../probe/deadline.ts'
-import type { Outcome } from '../../../probe/outcome.ts'
-import type { Section } from '../../wire/settings/schema.ts'
+import {
+  balancers,
+  type FoundProxy,
+  findEdit,
+  formatReload,
+  type LocatedConfig,
+  mostNeeds,
+  ProxyFiles,
+  readConfig,
+  splitAddress,
+} from '@lvs/checks/balancers'
+import { limits, markTime, parseAddress, type Setting, unique } from '@lvs/checks/core'
+import type { Outcome } from '@lvs/checks/probe'
+import { type Deadline, withinSeconds } from '@lvs/plugin'
+import type { Section } from '#wire/settings/schema.ts'
 import { addLoaded, type Load, makeSection, type OwnContext, openOwnSettings } from './section.ts'
 
 /** @param name tells it from the other proxies of this host */

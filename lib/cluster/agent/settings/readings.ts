@@ -1,9 +1,7 @@
 /** The checks of a host read most of its settings. The agent keeps that, so that it reads nothing twice. */
-import { storeGap } from '../../../core/gap.ts'
-import type { FirewallReading } from '../../../probe/host/firewall-reading.ts'
-import type { Outcome } from '../../../probe/outcome.ts'
-import type { Probes } from '../../../probe/probes.ts'
-import type { CommandOutcome } from '../../../probe/programs/command.ts'
+
+import type { CommandOutcome, FirewallReading, Outcome, Probes } from '@lvs/checks/probe'
+import { storeGap } from '@lvs/plugin'
 
 const reused: RegExp = /(?:^|\/)(ip -j -d address show|ss -Hlntu|tc qdisc show|ipvsadm -L --timeout)$/
 

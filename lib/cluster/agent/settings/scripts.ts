@@ -1,12 +1,10 @@
 /** One number that changes with the scripts of keepalived, and with the files that they may load at a failover. */
 
 import { dirname, join } from 'node:path'
-import { searchProgram } from '../../../checks/keepalived-config/host/gather/scripts.ts'
-import { checksum, makeChecksum } from '../../../core/checksum.ts'
-import { unique } from '../../../core/lists.ts'
-import type { Script } from '../../../parsers/keepalived/model.ts'
-import { listNames } from '../../../probe/host/text-file.ts'
-import type { Probes } from '../../../probe/probes.ts'
+import { checksum, makeChecksum, unique } from '@lvs/checks/core'
+import { searchProgram } from '@lvs/checks/helpers'
+import type { Script } from '@lvs/checks/parsers'
+import { listNames, type Probes } from '@lvs/checks/probe'
 
 type FileProbes = Pick<Probes, 'describeFile' | 'readFile' | 'listFolder' | 'door'>
 

@@ -1,12 +1,9 @@
-import { checksum } from '../../../core/checksum.ts'
-import { formatCount, formatSize, limits } from '../../../core/limits.ts'
-import type { Setting, SettingKind } from '../../../core/setting.ts'
-import { shorten } from '../../../core/text.ts'
-import { openStored, type StoredFile } from '../../../probe/files/stored-file.ts'
-import type { Failure } from '../../../probe/outcome.ts'
-import { version } from '../../../runtime/version.ts'
-import { packSettings } from '../../wire/settings/pack.ts'
-import type { Section } from '../../wire/settings/schema.ts'
+import { checksum, limits, type Setting, type SettingKind } from '@lvs/checks/core'
+import { type Failure, openStored, type StoredFile } from '@lvs/checks/probe'
+import { version } from '@lvs/checks/runtime'
+import { formatCount, formatSize, shorten } from '@lvs/plugin/text'
+import { packSettings } from '#wire/settings/pack.ts'
+import type { Section } from '#wire/settings/schema.ts'
 import type { Context } from '../run-check.ts'
 
 export interface OwnContext extends Context {

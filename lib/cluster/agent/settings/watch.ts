@@ -1,6 +1,5 @@
-import { openStored, type StoredFile, type Storing } from '../../../probe/files/stored-file.ts'
-import { waitAtMost } from '../../../probe/pause.ts'
-import type { HostPast, Section } from '../../wire/settings/schema.ts'
+import { openStored, type StoredFile, type Storing, waitAtMost } from '@lvs/checks/probe'
+import type { HostPast, Section } from '#wire/settings/schema.ts'
 import { type Checked, type Context, secondsLeft } from '../run-check.ts'
 import { gatherSettings } from './gather.ts'
 import { Readings } from './readings.ts'

@@ -1,14 +1,12 @@
-import { groupAlike } from '../../../core/group-alike.ts'
-import type { Obstacle } from '../../../simulation/vrrp/course.ts'
-import { findDefeat, toObstacle } from '../../../simulation/vrrp/election.ts'
-import { findPriority } from '../../../simulation/vrrp/priority.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import type { Director } from '../../model/parts.ts'
-import type { Problem } from '../../model/problem.ts'
-import type { Trackers, Unnoticed } from '../../predict/stay.ts'
-import { findConfigRule } from '../../rules/rule-index.ts'
-import type { Instance, Standing, TrackerState } from '../../wire/answer.ts'
-import { findInstance } from '../../wire/floating.ts'
+import { groupAlike } from '@lvs/checks/core'
+import { findDefeat, findPriority, type Obstacle, toObstacle } from '@lvs/checks/simulation'
+import type { Cluster } from '#model/cluster.ts'
+import type { Director } from '#model/parts.ts'
+import type { Problem } from '#model/problem.ts'
+import type { Trackers, Unnoticed } from '#predict/stay.ts'
+import { findConfigRule } from '#rules/rule-index.ts'
+import type { Instance, Standing, TrackerState } from '#wire/answer.ts'
+import { findInstance } from '#wire/floating.ts'
 
 /** `isForeseen`: the trackers are not known to fail, and the priorities are those that a failure would cause. */
 export type StayReason = Unnoticed | (Obstacle & { readonly trackers: Trackers; readonly isForeseen?: true })

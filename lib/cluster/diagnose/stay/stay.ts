@@ -1,8 +1,8 @@
-import type { Cluster } from '../../model/cluster.ts'
-import type { Fault } from '../../model/fault.ts'
-import type { Service } from '../../model/parts.ts'
-import { isOfWebsite, type Problem, problemsOf } from '../../model/problem.ts'
-import { hasTrait } from '../../rules/rule-index.ts'
+import type { Cluster } from '#model/cluster.ts'
+import type { Fault } from '#model/fault.ts'
+import type { Service } from '#model/parts.ts'
+import { isOfWebsite, type Problem, problemsOf } from '#model/problem.ts'
+import { hasTrait } from '#rules/rule-index.ts'
 import type { Stay } from '../details.ts'
 import { findHolder, findOwner, findReason, type Holder } from './reason.ts'
 

@@ -1,12 +1,11 @@
 /** Sends the requests that are due, and keeps all answers for the next look. So its cost hardly depends on the number of websites. */
 
-import { limits } from '../../../core/limits.ts'
-import { orderBy } from '../../../core/lists.ts'
-import { runInTurns } from '../../../probe/concurrency.ts'
-import type { Gathered } from '../../agent/run-check.ts'
-import { isService } from '../../site/options/options.ts'
-import type { Plan } from '../../site/plan/plan.ts'
-import { unpackHandover } from '../../wire/handover-content.ts'
+import { limits, orderBy } from '@lvs/checks/core'
+import { runInTurns } from '@lvs/checks/probe'
+import type { Gathered } from '#agent/run-check.ts'
+import { isService } from '#site/options/options.ts'
+import type { Plan } from '#site/plan/plan.ts'
+import { unpackHandover } from '#wire/handover-content.ts'
 import {
   findLoss,
   identifyVisit,
@@ -15,14 +14,14 @@ import {
   isExpiring,
   makeBadTest,
   ratePage,
-} from '../../wire/website-answers.ts'
+} from '#wire/website-answers.ts'
 import {
   storedAnswersSchema,
   type Unreached,
   type Visit,
   type WebsiteAnswer,
   type Websites,
-} from '../../wire/websites.ts'
+} from '#wire/websites.ts'
 import type { Asking } from '../agents.ts'
 import { openOfCluster } from '../last-known.ts'
 import { type PlannedVisit, planVisits } from './plan-visits.ts'

@@ -1,13 +1,11 @@
 /** Decides which requests show whether each website works. Names and paths come from the files of a director, so they are hostile. */
 
-import { matchesName, type Page } from '../../../balancers/tree.ts'
-import { groupAlike } from '../../../core/group-alike.ts'
-import { limits } from '../../../core/limits.ts'
-import { unique, uniqueBy } from '../../../core/lists.ts'
-import { toSiteKey } from '../../site/file/service-key.ts'
-import type { Site, SiteWebsite } from '../../site/file/site.ts'
-import { identifyVisit } from '../../wire/website-answers.ts'
-import type { SkippedWebsite, Visit, Websites } from '../../wire/websites.ts'
+import { matchesName, type Page } from '@lvs/checks/balancers'
+import { groupAlike, limits, unique, uniqueBy } from '@lvs/checks/core'
+import { toSiteKey } from '#site/file/service-key.ts'
+import type { Site, SiteWebsite } from '#site/file/site.ts'
+import { identifyVisit } from '#wire/website-answers.ts'
+import type { SkippedWebsite, Visit, Websites } from '#wire/websites.ts'
 import { findPool, findWebsite, type OfferedWebsite, type WebPort } from './ports.ts'
 
 export interface PlannedVisit {

@@ -1,18 +1,23 @@
 /** Sends one request to a VIP or a director. The name of the website only goes into SNI and the Host header. */
 
-import { endOf } from '../../../checks/vip-service/tls/judge/certificate.ts'
-import { formatEndpoint } from '../../../core/endpoint.ts'
-import { clean, shorten } from '../../../core/text.ts'
-import { withinSeconds } from '../../../probe/deadline.ts'
-import type { HttpReply } from '../../../probe/http/http.ts'
-import type { ConnectionFacts, TlsFacts } from '../../../probe/net/connection-facts.ts'
-import type { Target } from '../../../probe/net/target.ts'
-import { type Failure, failure, type Outcome, success } from '../../../probe/outcome.ts'
-import { Switch } from '../../../probe/signal.ts'
-import { limitWaiting } from '../../../probe/timer.ts'
-import { type Context, secondsLeft } from '../../agent/run-check.ts'
-import { ratePage } from '../../wire/website-answers.ts'
-import type { WebsiteAnswer } from '../../wire/websites.ts'
+import { formatEndpoint } from '@lvs/checks/core'
+import { endOf } from '@lvs/checks/helpers'
+import {
+  type ConnectionFacts,
+  type Failure,
+  failure,
+  type HttpReply,
+  type Outcome,
+  success,
+  type Target,
+  type TlsFacts,
+} from '@lvs/checks/probe'
+import { withinSeconds } from '@lvs/plugin'
+import { limitWaiting, Switch } from '@lvs/plugin/runner'
+import { clean, shorten } from '@lvs/plugin/text'
+import { type Context, secondsLeft } from '#agent/run-check.ts'
+import { ratePage } from '#wire/website-answers.ts'
+import type { WebsiteAnswer } from '#wire/websites.ts'
 import type { PlannedVisit } from './plan-visits.ts'
 
 /** Seconds for an answer, as in check_vip_service. */

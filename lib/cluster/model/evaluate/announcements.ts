@@ -1,16 +1,23 @@
 /** Routers and clients send the packets for a VIP to the director that has announced it last, even if it has lost the VIP since. */
 
-import { fitToDirectors } from '../../../checks/fit-hints.ts'
-import { type Action, daemon, elsewhere, fix, repeatFor } from '../../../core/action.ts'
-import { addressesOf, familyOf } from '../../../core/address.ts'
-import { describeAge } from '../../../core/days.ts'
-import type { Finding } from '../../../core/finding.ts'
-import { unique } from '../../../core/lists.ts'
-import { say, thisHost } from '../../../core/phrase.ts'
-import { quoteWord } from '../../../core/shell-word.ts'
-import { joinWords } from '../../../core/text.ts'
-import { report } from '../../rules/cluster.ts'
-import type { Snapshot, VipNeighbour } from '../../wire/look.ts'
+import {
+  type Action,
+  addressesOf,
+  daemon,
+  describeAge,
+  elsewhere,
+  familyOf,
+  fix,
+  repeatFor,
+  thisHost,
+  unique,
+} from '@lvs/checks/core'
+import { fitToDirectors } from '@lvs/checks/shared'
+import { say } from '@lvs/plugin'
+import { joinWords, quoteWord } from '@lvs/plugin/text'
+import { report } from '#rules/cluster.ts'
+import type { Finding } from '#rules/findings.ts'
+import type { Snapshot, VipNeighbour } from '#wire/look.ts'
 import type { Facts } from '../facts.ts'
 import { toProblem } from '../normalize/findings.ts'
 import type { Director, Vip } from '../parts.ts'

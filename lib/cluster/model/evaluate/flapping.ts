@@ -1,18 +1,9 @@
-import {
-  adviseOnCause,
-  type Counted,
-  countCauses,
-  describeCause,
-  joinClauses,
-} from '../../../checks/lvs-director/log/causes.ts'
-import { elsewhere, look } from '../../../core/action.ts'
-import { joinAbout } from '../../../core/finding.ts'
-import { orderBy } from '../../../core/lists.ts'
-import { type Phrase, placeholder, say, spell } from '../../../core/phrase.ts'
-import { worst } from '../../../core/state.ts'
-import { joinWords } from '../../../core/text.ts'
-import { foreignKinds } from '../../../parsers/log/role-history.ts'
-import type { Instance, Upset } from '../../wire/answer.ts'
+import { elsewhere, joinAbout, look, orderBy, placeholder } from '@lvs/checks/core'
+import { adviseOnCause, type Counted, countCauses, describeCause, joinClauses } from '@lvs/checks/helpers'
+import { foreignKinds } from '@lvs/checks/parsers'
+import { type Phrase, say, spell, worst } from '@lvs/plugin'
+import { joinWords } from '@lvs/plugin/text'
+import type { Instance, Upset } from '#wire/answer.ts'
 import type { Facts } from '../facts.ts'
 import { arePartners } from '../filtered-adverts.ts'
 import type { Parts } from '../parts.ts'

@@ -1,11 +1,10 @@
 /** The problems of services on a floating address, for the role that each director really has. */
 
-import { report } from '../../../checks/lvs-realserver/service/rules.ts'
-import { fix } from '../../../core/action.ts'
-import type { Finding } from '../../../core/finding.ts'
-import { say, thisHost } from '../../../core/phrase.ts'
-import type { RuleId } from '../../../core/rule.ts'
-import { findRule } from '../../rules/rule-index.ts'
+import { fix, thisHost } from '@lvs/checks/core'
+import { reportService as report } from '@lvs/checks/helpers'
+import { say } from '@lvs/plugin'
+import type { Finding, RuleId } from '#rules/findings.ts'
+import { findRule } from '#rules/rule-index.ts'
 import type { Facts } from '../facts.ts'
 import { toProblem } from '../normalize/findings.ts'
 import type { FloatingRole } from '../normalize/floating-roles.ts'

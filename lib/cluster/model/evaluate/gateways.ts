@@ -1,12 +1,10 @@
 /** With NAT, the answers of real servers must pass the director that has the VIP. Only the whole cluster shows whether they do. */
 
-import { fitToDirectors } from '../../../checks/fit-hints.ts'
-import { daemon, elsewhere, fix, look } from '../../../core/action.ts'
-import { groupAlike } from '../../../core/group-alike.ts'
-import { unique } from '../../../core/lists.ts'
-import { say, thisHost } from '../../../core/phrase.ts'
-import { joinWords } from '../../../core/text.ts'
-import { report } from '../../rules/cluster.ts'
+import { daemon, elsewhere, fix, groupAlike, look, thisHost, unique } from '@lvs/checks/core'
+import { fitToDirectors } from '@lvs/checks/shared'
+import { say } from '@lvs/plugin'
+import { joinWords } from '@lvs/plugin/text'
+import { report } from '#rules/cluster.ts'
 import { toProblem } from '../normalize/findings.ts'
 import type { Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'

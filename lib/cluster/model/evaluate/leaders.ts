@@ -1,11 +1,9 @@
 /** The problems of VIPs that follow the leader of a database. */
 
-import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
-import type { About } from '../../../core/finding.ts'
-import { unique } from '../../../core/lists.ts'
-import { type Phrase, placeholder, say } from '../../../core/phrase.ts'
-import { joinWords } from '../../../core/text.ts'
-import { report } from '../../rules/cluster.ts'
+import { type About, type Action, elsewhere, fix, look, placeholder, unique } from '@lvs/checks/core'
+import { type Phrase, say } from '@lvs/plugin'
+import { joinWords } from '@lvs/plugin/text'
+import { report } from '#rules/cluster.ts'
 import { toProblem } from '../normalize/findings.ts'
 import type { LeaderCandidate, Leadership, Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'

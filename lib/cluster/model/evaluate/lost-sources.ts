@@ -1,15 +1,13 @@
 /** Without its source, a fault looks like health. So the cluster reports a source that it has had, and has lost. */
 
-import { elsewhere, fix } from '../../../core/action.ts'
-import { groupAlike } from '../../../core/group-alike.ts'
-import { say, thisHost } from '../../../core/phrase.ts'
-import { report } from '../../rules/cluster.ts'
-import { writeCommandLine } from '../../site/options/command-line.ts'
+import { elsewhere, fix, groupAlike, thisHost } from '@lvs/checks/core'
+import { say } from '@lvs/plugin'
+import { report } from '#rules/cluster.ts'
+import { writeCommandLine } from '#site/options/command-line.ts'
 import type { Facts } from '../facts.ts'
 import { toProblem } from '../normalize/findings.ts'
 import type { Service } from '../parts.ts'
-import type { Problem } from '../problem.ts'
-import { listVipsOf } from '../problem.ts'
+import { listVipsOf, type Problem } from '../problem.ts'
 import { type Failing, isOnlyForTraffic, listFailing, minMisses } from '../sightings/sources.ts'
 import { findLimits } from '../traffic.ts'
 

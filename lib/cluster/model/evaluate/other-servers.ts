@@ -1,10 +1,9 @@
 /** No file on a director lists the entries of ipvsadm, a script or ldirectord. Only the cluster knows which ones it needs. */
 
-import { report } from '../../../checks/ipvs-drift/rules.ts'
-import { elsewhere, fix, look } from '../../../core/action.ts'
-import type { Finding } from '../../../core/finding.ts'
-import { shortenKey } from '../../../core/service.ts'
-import { plural, withVerb } from '../../../core/text.ts'
+import { elsewhere, fix, look, shortenKey } from '@lvs/checks/core'
+import { reportDrift as report } from '@lvs/checks/helpers'
+import { plural, withVerb } from '@lvs/plugin/text'
+import type { Finding } from '#rules/findings.ts'
 import type { Facts } from '../facts.ts'
 import type { Service } from '../parts.ts'
 

@@ -1,18 +1,25 @@
 /** A replica with old data passes each health check. Nobody is hurt until a failover. */
 
-import { adviseGrant, adviseOnReplication } from '../../../checks/vip-service/database/words.ts'
-import { type Action, elsewhere, fix } from '../../../core/action.ts'
-import type { Gap } from '../../../core/gap.ts'
-import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
-import { namesOf, unique } from '../../../core/lists.ts'
-import { say, thisHost } from '../../../core/phrase.ts'
-import { describePause, describeReplication, isBroken } from '../../../core/replication.ts'
-import { joinWords } from '../../../core/text.ts'
-import { clusterRules } from '../../rules/cluster.ts'
-import type { Replica } from '../../wire/replication.ts'
+import {
+  type Action,
+  describePause,
+  describeReplication,
+  elsewhere,
+  fix,
+  groupAlike,
+  isBroken,
+  type NonEmpty,
+  namesOf,
+  thisHost,
+  unique,
+} from '@lvs/checks/core'
+import { adviseGrant, adviseOnReplication } from '@lvs/checks/helpers'
+import { type Gap, say } from '@lvs/plugin'
+import { joinWords } from '@lvs/plugin/text'
+import { clusterRules } from '#rules/cluster.ts'
+import type { Replica } from '#wire/replication.ts'
 import type { Parts, Service } from '../parts.ts'
-import type { Problem } from '../problem.ts'
-import { listVipsOf } from '../problem.ts'
+import { listVipsOf, type Problem } from '../problem.ts'
 
 const rule = 'replica-outdated'
 

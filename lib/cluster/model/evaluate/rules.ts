@@ -1,9 +1,8 @@
 /** The second stage runs each rule on the facts. */
 
-import { addressesOf } from '../../../core/address.ts'
-import { namesOf } from '../../../core/lists.ts'
-import { report } from '../../rules/cluster.ts'
-import type { Snapshot } from '../../wire/look.ts'
+import { addressesOf, namesOf } from '@lvs/checks/core'
+import { report } from '#rules/cluster.ts'
+import type { Snapshot } from '#wire/look.ts'
 import type { Facts } from '../facts.ts'
 import { listDrops } from '../filtered-adverts.ts'
 import { readSent, toProblem } from '../normalize/findings.ts'

@@ -1,9 +1,9 @@
 /** Reports the standbys that fail a request for a service which the directors serve themselves. */
 
-import { spellLog } from '../../../balancers/balancers.ts'
-import { elsewhere, fix, look } from '../../../core/action.ts'
-import { say, thisHost } from '../../../core/phrase.ts'
-import { clusterRules } from '../../rules/cluster.ts'
+import { spellLog } from '@lvs/checks/balancers'
+import { elsewhere, fix, look, thisHost } from '@lvs/checks/core'
+import { say } from '@lvs/plugin'
+import { clusterRules } from '#rules/cluster.ts'
 import type { Facts } from '../facts.ts'
 import { findProgram } from '../hosts.ts'
 import { listSockets, nameService } from '../names.ts'

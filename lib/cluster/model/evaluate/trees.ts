@@ -8,13 +8,13 @@ import {
   type Route,
   showsUse,
   type Website,
-} from '../../../balancers/tree.ts'
-import type { Circumstances } from '../../../checks/lvs-realserver/proxy/judge/circumstances.ts'
-import { judgeLeaders, judgePools } from '../../../checks/lvs-realserver/proxy/judge/pools.ts'
-import { judgeUnpacking } from '../../../checks/lvs-realserver/tunnel/unpacking.ts'
-import { type Finding, group, override, statementsOf, worstFirst } from '../../../core/finding.ts'
-import type { PageRequest } from '../../wire/layout.ts'
-import type { Snapshot } from '../../wire/look.ts'
+} from '@lvs/checks/balancers'
+import { type Circumstances, judgeLeaders, judgePools, judgeUnpacking } from '@lvs/checks/helpers'
+import { group, statementsOf, worstFirst } from '@lvs/plugin'
+import { override } from '@lvs/plugin/runner'
+import type { Finding } from '#rules/findings.ts'
+import type { PageRequest } from '#wire/layout.ts'
+import type { Snapshot } from '#wire/look.ts'
 import type { Facts } from '../facts.ts'
 import { toProblem } from '../normalize/findings.ts'
 import { indexTunnels } from '../normalize/tunnels.ts'

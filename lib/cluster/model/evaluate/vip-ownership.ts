@@ -1,15 +1,21 @@
-import { fitToDirectors } from '../../../checks/fit-hints.ts'
-import { type Action, daemon, elsewhere, type Hint, look, runAfter } from '../../../core/action.ts'
-import { addressesOf } from '../../../core/address.ts'
-import { groupAlike } from '../../../core/group-alike.ts'
-import { unique } from '../../../core/lists.ts'
-import type { RuleId } from '../../../core/rule.ts'
-import { joinWords } from '../../../core/text.ts'
-import { findLinks } from '../../rules/rule-index.ts'
+import {
+  type Action,
+  addressesOf,
+  daemon,
+  elsewhere,
+  groupAlike,
+  type Hint,
+  look,
+  runAfter,
+  unique,
+} from '@lvs/checks/core'
+import { fitToDirectors } from '@lvs/checks/shared'
+import { joinWords } from '@lvs/plugin/text'
+import type { RuleId } from '#rules/findings.ts'
+import { findLinks } from '#rules/rule-index.ts'
 import type { Facts } from '../facts.ts'
 import type { Parts, Vip } from '../parts.ts'
-import type { Problem } from '../problem.ts'
-import { withRule } from '../problem.ts'
+import { type Problem, withRule } from '../problem.ts'
 
 const check = 'check_vip_conflict'
 

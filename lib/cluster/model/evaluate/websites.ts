@@ -1,16 +1,24 @@
 /** Judges the last answer of each website. Websites with the same fault are one problem. */
 
-import { spellLog } from '../../../balancers/balancers.ts'
-import { listServing } from '../../../balancers/tree.ts'
-import { type Action, elsewhere, fix, look, orElse } from '../../../core/action.ts'
-import { describeDays } from '../../../core/days.ts'
-import { formatEndpoint } from '../../../core/endpoint.ts'
-import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
-import { namesOf, unique } from '../../../core/lists.ts'
-import { say, thisHost } from '../../../core/phrase.ts'
-import { joinWords, withVerb } from '../../../core/text.ts'
-import { hasTrait } from '../../rules/rule-index.ts'
-import type { Snapshot } from '../../wire/look.ts'
+import { listServing, spellLog } from '@lvs/checks/balancers'
+import {
+  type Action,
+  describeDays,
+  elsewhere,
+  fix,
+  formatEndpoint,
+  groupAlike,
+  look,
+  type NonEmpty,
+  namesOf,
+  orElse,
+  thisHost,
+  unique,
+} from '@lvs/checks/core'
+import { say } from '@lvs/plugin'
+import { joinWords, withVerb } from '@lvs/plugin/text'
+import { hasTrait } from '#rules/rule-index.ts'
+import type { Snapshot } from '#wire/look.ts'
 import {
   findLimits,
   findLoss,
@@ -18,8 +26,8 @@ import {
   isExpiring,
   lacksCertificate,
   ratePage,
-} from '../../wire/website-answers.ts'
-import type { Visit, WebsiteAnswer } from '../../wire/websites.ts'
+} from '#wire/website-answers.ts'
+import type { Visit, WebsiteAnswer } from '#wire/websites.ts'
 import { dayMs } from '../certificates.ts'
 import type { Facts } from '../facts.ts'
 import { findProgram } from '../hosts.ts'

@@ -5,18 +5,22 @@ import {
   countIdle,
   fewestFailures,
   freshSeconds,
+  listPoolNames,
+  listServing,
   longestLookSeconds,
   ownRequests,
+  type Pool,
   presentSeconds,
+  type Server,
   type Stretch,
   shareOf,
   sumPresent,
   sumStretches,
   type Traffic,
   usualLimit,
-} from '../../../balancers/traffic/traffic.ts'
-import { listPoolNames, listServing, type Pool, type Server, type Website } from '../../../balancers/tree.ts'
-import { unique } from '../../../core/lists.ts'
+  type Website,
+} from '@lvs/checks/balancers'
+import { unique } from '@lvs/checks/core'
 import type { OwnTree } from '../parts.ts'
 import { listPoolTraffic, listSeen } from '../traffic.ts'
 import { type Entry, isSuspicious, type KeyedEntry } from './evidence.ts'

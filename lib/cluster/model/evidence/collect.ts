@@ -1,9 +1,9 @@
 /** Collects the evidence of a snapshot. */
 
-import { findLinks } from '../../rules/rule-index.ts'
-import { groupRequests } from '../../site/plan/address-index.ts'
-import type { Report } from '../../wire/answer.ts'
-import type { Snapshot } from '../../wire/look.ts'
+import { findLinks } from '#rules/rule-index.ts'
+import { groupRequests } from '#site/plan/address-index.ts'
+import type { Report } from '#wire/answer.ts'
+import type { Snapshot } from '#wire/look.ts'
 import { findProgramOfTree } from '../hosts.ts'
 import type { OwnTree, Parts, Service, Vip } from '../parts.ts'
 import { findLimits, listActiveTrees, listSeen } from '../traffic.ts'
@@ -14,8 +14,16 @@ import {
   measureSilence,
   type TrafficContext,
 } from './clients.ts'
-import type { Coverage, Entry, Evidence, Reason } from './evidence.ts'
-import { type HostSource, type KeyedEntry, type Records, toResult } from './evidence.ts'
+import {
+  type Coverage,
+  type Entry,
+  type Evidence,
+  type HostSource,
+  type KeyedEntry,
+  type Reason,
+  type Records,
+  toResult,
+} from './evidence.ts'
 import { indexFailovers } from './failovers.ts'
 import { listPoolEntries, listServerEntries } from './servers.ts'
 import { indexFailures, listHostSources } from './sources.ts'

@@ -1,6 +1,6 @@
 /** Evidence is what the sources of one snapshot have shown about the services, websites and servers. It contains no opinion. */
 
-import type { SourceReport } from '../../../balancers/source.ts'
+import type { SourceReport } from '@lvs/checks/balancers'
 import type { Service } from '../parts.ts'
 
 export type EvidenceSource = 'our request' | 'real clients' | 'health check' | 'kernel'

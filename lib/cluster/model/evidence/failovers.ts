@@ -1,9 +1,9 @@
 /** What the failovers of the past show about the next one. */
 
-import { orderBy } from '../../../core/lists.ts'
-import { storedFiles } from '../../../probe/files/stored-files.ts'
-import type { Failover, HostSums } from '../../wire/failovers.ts'
-import type { Snapshot } from '../../wire/look.ts'
+import { orderBy } from '@lvs/checks/core'
+import { storedFiles } from '@lvs/checks/probe'
+import type { Failover, HostSums } from '#wire/failovers.ts'
+import type { Snapshot } from '#wire/look.ts'
 import type { Parts, Service } from '../parts.ts'
 import { sumHosts } from '../settings/sums.ts'
 import type { Evidence, Handover, Precedent } from './evidence.ts'

@@ -1,8 +1,14 @@
 /** Turns what a balancer knows about its servers into entries. */
 
-import { describeDefect } from '../../../balancers/defect.ts'
-import { chooseTraffic, type Traffic } from '../../../balancers/traffic/traffic.ts'
-import { listChosen, type Pool, type Server, splitAddress } from '../../../balancers/tree.ts'
+import {
+  chooseTraffic,
+  describeDefect,
+  listChosen,
+  type Pool,
+  type Server,
+  splitAddress,
+  type Traffic,
+} from '@lvs/checks/balancers'
 import type { OwnTree, Service } from '../parts.ts'
 import { readTraffic, type TrafficContext } from './clients.ts'
 import { type Coverage, type Entry, type KeyedEntry, toResult } from './evidence.ts'

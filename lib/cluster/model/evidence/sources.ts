@@ -1,10 +1,9 @@
 /** Lists the lasting sources of all hosts. */
 
-import type { SourceReport } from '../../../balancers/source.ts'
-import { listServing } from '../../../balancers/tree.ts'
-import { namesOf } from '../../../core/lists.ts'
-import type { Report, View } from '../../wire/answer.ts'
-import type { Snapshot } from '../../wire/look.ts'
+import { listServing, type SourceReport } from '@lvs/checks/balancers'
+import { namesOf } from '@lvs/checks/core'
+import type { Report, View } from '#wire/answer.ts'
+import type { Snapshot } from '#wire/look.ts'
 import type { Parts, Service } from '../parts.ts'
 import type { HostSource } from './evidence.ts'
 

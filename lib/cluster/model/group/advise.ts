@@ -1,7 +1,7 @@
 /** The sentence and the step of a problem may depend on the other problems. Its state does not. */
 
-import { type Action, elsewhere, fix, type Hint, look, orElse } from '../../../core/action.ts'
-import { joinWords } from '../../../core/text.ts'
+import { type Action, elsewhere, fix, type Hint, look, orElse } from '@lvs/checks/core'
+import { joinWords } from '@lvs/plugin/text'
 import type { Parts } from '../parts.ts'
 import { type Problem, shareService } from '../problem.ts'
 import { addComparison } from './compare-directors.ts'

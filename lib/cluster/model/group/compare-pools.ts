@@ -1,13 +1,9 @@
 /** Compares what the directors report about the same back ends. */
 
-import { isUsable, type Server } from '../../../balancers/tree.ts'
-import { type Action, look } from '../../../core/action.ts'
-import { isOfLoopback } from '../../../core/address.ts'
-import { parseEndpoint } from '../../../core/endpoint.ts'
-import { namesOf } from '../../../core/lists.ts'
-import { say } from '../../../core/phrase.ts'
-import { quoteWord } from '../../../core/shell-word.ts'
-import { joinWords, plural, withVerb } from '../../../core/text.ts'
+import { isUsable, type Server } from '@lvs/checks/balancers'
+import { type Action, isOfLoopback, look, namesOf, parseEndpoint } from '@lvs/checks/core'
+import { say } from '@lvs/plugin'
+import { joinWords, plural, quoteWord, withVerb } from '@lvs/plugin/text'
 import type { Director, Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 

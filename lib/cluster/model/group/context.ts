@@ -1,4 +1,4 @@
-import type { Sighting } from '../../wire/sightings.ts'
+import type { Sighting } from '#wire/sightings.ts'
 import type { Parts } from '../parts.ts'
 import type { ClusterSettings } from '../settings/settings.ts'
 import type { Grouped } from './group.ts'

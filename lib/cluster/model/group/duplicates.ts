@@ -1,6 +1,6 @@
 /** Several checks and rules may report one thing. Only the problem that shows most remains. */
 
-import { hasTrait } from '../../rules/rule-index.ts'
+import { hasTrait } from '#rules/rule-index.ts'
 import { hasKnownReplicas } from '../evaluate/replicas.ts'
 import { isDoubled } from '../evaluate/vip-ownership.ts'
 import type { Parts } from '../parts.ts'

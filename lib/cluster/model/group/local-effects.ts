@@ -1,8 +1,8 @@
 /** The graph has no dependencies between a program on a director and its keepalived. These links take their place. */
 
-import { isOfLoopback } from '../../../core/address.ts'
-import type { RuleId } from '../../../core/rule.ts'
-import { hasTrait } from '../../rules/rule-index.ts'
+import { isOfLoopback } from '@lvs/checks/core'
+import type { RuleId } from '#rules/findings.ts'
+import { hasTrait } from '#rules/rule-index.ts'
 import type { Parts } from '../parts.ts'
 import { doClientsNotice, isOfWebsite, type Problem } from '../problem.ts'
 

@@ -1,4 +1,4 @@
-import { hasTrait } from '../../rules/rule-index.ts'
+import { hasTrait } from '#rules/rule-index.ts'
 import { findRole } from '../hosts.ts'
 import type { Director, Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'

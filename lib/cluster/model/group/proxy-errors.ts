@@ -1,11 +1,9 @@
 /** A proxy may have logged why the requests fail. If the fix is on the proxy, nobody needs to look at its back ends. */
 
-import { findBalancer } from '../../../balancers/balancers.ts'
-import type { OwnProgram } from '../../../balancers/program.ts'
-import { listPoolNames } from '../../../balancers/tree.ts'
-import { elsewhere, fix } from '../../../core/action.ts'
-import { say } from '../../../core/phrase.ts'
-import { joinWords } from '../../../core/text.ts'
+import { findBalancer, listPoolNames, type OwnProgram } from '@lvs/checks/balancers'
+import { elsewhere, fix } from '@lvs/checks/core'
+import { say } from '@lvs/plugin'
+import { joinWords } from '@lvs/plugin/text'
 import { findProgram } from '../hosts.ts'
 import type { Parts, Service } from '../parts.ts'
 import type { Problem } from '../problem.ts'

@@ -1,8 +1,8 @@
 /** Nobody should renew a certificate whose successor is already on a director. */
 
-import type { CertificateFile } from '../../../balancers/program.ts'
-import { type Action, elsewhere, fix, type Hint } from '../../../core/action.ts'
-import { joinWords } from '../../../core/text.ts'
+import type { CertificateFile } from '@lvs/checks/balancers'
+import { type Action, elsewhere, fix, type Hint } from '@lvs/checks/core'
+import { joinWords } from '@lvs/plugin/text'
 import type { Parts } from '../parts.ts'
 import { isOfWebsite, type Problem } from '../problem.ts'
 

@@ -1,5 +1,5 @@
-import { unique } from '../../../core/lists.ts'
-import { findRule, hasTrait, isMistakeInFile } from '../../rules/rule-index.ts'
+import { unique } from '@lvs/checks/core'
+import { findRule, hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
 import type { Parts } from '../parts.ts'
 import { type Problem, places } from '../problem.ts'
 import { type CauseLink, linkCauses, type Need } from './link-causes.ts'

@@ -1,9 +1,8 @@
 /** Real clients and our own requests often show the same harm. The problem that shows more remains. */
 
-import { ownRequests, shareOf } from '../../../balancers/traffic/traffic.ts'
-import type { Server } from '../../../balancers/tree.ts'
-import { orderBy } from '../../../core/lists.ts'
-import { hasTrait } from '../../rules/rule-index.ts'
+import { ownRequests, type Server, shareOf } from '@lvs/checks/balancers'
+import { orderBy } from '@lvs/checks/core'
+import { hasTrait } from '#rules/rule-index.ts'
 import type { TrafficFinding } from '../evaluate/traffic/subject.ts'
 import { listAskedPools } from '../evaluate/trees.ts'
 import type { Service } from '../parts.ts'

@@ -1,8 +1,8 @@
 /** An agent takes itself for the holder of an address that it has. That is wrong if all directors have the address, or none. */
 
-import type { LocalService, View } from '../../wire/answer.ts'
-import { listSightings } from '../../wire/floating.ts'
-import type { Snapshot } from '../../wire/look.ts'
+import type { LocalService, View } from '#wire/answer.ts'
+import { listSightings } from '#wire/floating.ts'
+import type { Snapshot } from '#wire/look.ts'
 
 /** A FloatingRole is the true role of one director, for one service on such an address. */
 export interface FloatingRole {

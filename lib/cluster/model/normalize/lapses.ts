@@ -1,16 +1,14 @@
 /** An error of the monitoring takes the place of the result that it has prevented. Snapshots before 0.12.0 contain these results. */
-import { type Action, elsewhere, fix, orElse } from '../../../core/action.ts'
-import { parseEndpoint } from '../../../core/endpoint.ts'
-import type { Finding } from '../../../core/finding.ts'
-import { say, thisHost } from '../../../core/phrase.ts'
-import { quoteWord } from '../../../core/shell-word.ts'
-import { count, joinWords, withVerb } from '../../../core/text.ts'
-import { toOwnReport } from '../../agent/summarize.ts'
-import { report } from '../../rules/cluster.ts'
-import { hasTrait } from '../../rules/rule-index.ts'
-import type { Report } from '../../wire/answer.ts'
-import type { Lapse } from '../../wire/lapse.ts'
-import type { Snapshot } from '../../wire/look.ts'
+import { type Action, elsewhere, fix, orElse, parseEndpoint, thisHost } from '@lvs/checks/core'
+import { say } from '@lvs/plugin'
+import { count, joinWords, quoteWord, withVerb } from '@lvs/plugin/text'
+import { toOwnReport } from '#agent/summarize.ts'
+import { report } from '#rules/cluster.ts'
+import type { Finding } from '#rules/findings.ts'
+import { hasTrait } from '#rules/rule-index.ts'
+import type { Report } from '#wire/answer.ts'
+import type { Lapse } from '#wire/lapse.ts'
+import type { Snapshot } from '#wire/look.ts'
 
 type Of<Kind extends Lapse['kind']> = Extract<Lapse, { readonly kind: Kind }>
 

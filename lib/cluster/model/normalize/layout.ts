@@ -1,14 +1,12 @@
 /** The layout comes from the files. The answers of the directors complete it. */
 
-import { fix } from '../../../core/action.ts'
-import { groupAlike } from '../../../core/group-alike.ts'
-import { unique } from '../../../core/lists.ts'
-import { findOwnServers } from '../../../parsers/keepalived/own-servers.ts'
-import { translateKey } from '../../../simulation/ipvs/twins.ts'
-import { describeFailure } from '../../agent/summarize.ts'
-import { emptyLayout, listServices } from '../../site/plan/layout.ts'
-import type { Layout } from '../../wire/layout.ts'
-import type { Snapshot, Source } from '../../wire/look.ts'
+import { fix, groupAlike, unique } from '@lvs/checks/core'
+import { findOwnServers } from '@lvs/checks/parsers'
+import { describeFailure } from '#agent/summarize.ts'
+import { translateKey } from '#simulation/ipvs/twins.ts'
+import { emptyLayout, listServices } from '#site/plan/layout.ts'
+import type { Layout } from '#wire/layout.ts'
+import type { Snapshot, Source } from '#wire/look.ts'
 
 export function readLayout(snapshot: Snapshot): Layout {
   const { directors, services } = readOwnServers(snapshot)

@@ -1,9 +1,9 @@
 /** The first stage turns the answers of old and new agents into facts and evidence. */
 
-import { AddressIndex } from '../../site/plan/address-index.ts'
-import type { Report } from '../../wire/answer.ts'
-import type { Snapshot } from '../../wire/look.ts'
-import { upgradeReport } from '../../wire/older-facts.ts'
+import { AddressIndex } from '#site/plan/address-index.ts'
+import type { Report } from '#wire/answer.ts'
+import type { Snapshot } from '#wire/look.ts'
+import { upgradeReport } from '#wire/older-facts.ts'
 import { collectEvidence } from '../evidence/collect.ts'
 import type { Evidence } from '../evidence/evidence.ts'
 import type { Facts } from '../facts.ts'

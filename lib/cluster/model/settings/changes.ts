@@ -1,7 +1,6 @@
-import { groupAlike } from '../../../core/group-alike.ts'
-import { unique } from '../../../core/lists.ts'
-import { updateName } from '../../wire/settings/names.ts'
-import type { Change, SectionDifference } from '../../wire/settings/pack.ts'
+import { groupAlike, unique } from '@lvs/checks/core'
+import { updateName } from '#wire/settings/names.ts'
+import type { Change, SectionDifference } from '#wire/settings/pack.ts'
 
 export function identifySetting({ section, within, name }: SectionDifference): string {
   return [updateName(section), ...within, name].join('\n')

@@ -1,6 +1,6 @@
 /** Values that the kernel or a program derives itself. Nobody has set them, so they are neither changes nor differences. */
-import { namesOf } from '../../../core/lists.ts'
-import type { SectionDifference } from '../../wire/settings/pack.ts'
+import { namesOf } from '@lvs/checks/core'
+import type { SectionDifference } from '#wire/settings/pack.ts'
 
 /**
  * @param all the differences of two hosts, or those of one host between two snapshots

@@ -1,5 +1,5 @@
 /** What a change of a setting can do, whatever the fault is. An unknown setting is always a possible suspect. */
-import type { SectionDifference } from '../../wire/settings/pack.ts'
+import type { SectionDifference } from '#wire/settings/pack.ts'
 
 /** An Area is the part of the work of a host that a setting controls. */
 export type Area = 'packets' | 'election' | 'balancing' | 'requests' | 'process' | 'certificate'

@@ -1,6 +1,5 @@
 /** Two equivalent hosts may have other names for their interfaces, such as eth0 and ens192. */
-import { type Setting, withoutChecksum } from '../../../core/setting.ts'
-import { networkOf } from '../../../core/subnet.ts'
+import { networkOf, type Setting, withoutChecksum } from '@lvs/checks/core'
 
 export interface Interfaces {
   readonly links: readonly Setting[]

@@ -1,17 +1,24 @@
 /** The settings of all hosts of a look. Nothing is unpacked before somebody asks. */
 
-import { compareSettings, type Identities } from '../../../core/compare-settings.ts'
-import { groupAlike } from '../../../core/group-alike.ts'
-import { formatCount, limits } from '../../../core/limits.ts'
-import { namesOf, orderBy } from '../../../core/lists.ts'
-import { markTime, type Setting, type SettingKind, wordOfSetting } from '../../../core/setting.ts'
-import { isInSubnet } from '../../../core/subnet.ts'
-import type { Certificate } from '../../wire/certificate.ts'
-import type { Snapshot } from '../../wire/look.ts'
-import { updateName } from '../../wire/settings/names.ts'
-import { type Change, packSettings, type SectionDifference, Unpacker } from '../../wire/settings/pack.ts'
-import type { GoodLook, HostPast, Section } from '../../wire/settings/schema.ts'
-import type { Sighting } from '../../wire/sightings.ts'
+import {
+  groupAlike,
+  isInSubnet,
+  limits,
+  markTime,
+  namesOf,
+  orderBy,
+  type Setting,
+  type SettingKind,
+  wordOfSetting,
+} from '@lvs/checks/core'
+import { formatCount } from '@lvs/plugin/text'
+import { compareSettings, type Identities } from '#parsers/settings/compare.ts'
+import type { Certificate } from '#wire/certificate.ts'
+import type { Snapshot } from '#wire/look.ts'
+import { updateName } from '#wire/settings/names.ts'
+import { type Change, packSettings, type SectionDifference, Unpacker } from '#wire/settings/pack.ts'
+import type { GoodLook, HostPast, Section } from '#wire/settings/schema.ts'
+import type { Sighting } from '#wire/sightings.ts'
 import { listInstanceVips } from '../filtered-adverts.ts'
 import type { Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'

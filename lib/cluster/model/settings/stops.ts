@@ -1,6 +1,6 @@
 /** A stopped program sends no section, so no comparison of sections shows its end. */
-import type { Change, SectionDifference } from '../../wire/settings/pack.ts'
-import type { Section } from '../../wire/settings/schema.ts'
+import type { Change, SectionDifference } from '#wire/settings/pack.ts'
+import type { Section } from '#wire/settings/schema.ts'
 
 const prefix: string = 'process of '
 

@@ -1,8 +1,7 @@
 /** A difference of settings in words. */
-import { formatTime } from '../../../core/days.ts'
-import { omission, readMarkedTime, type SettingKind, withoutChecksum } from '../../../core/setting.ts'
-import { joinWords, shorten } from '../../../core/text.ts'
-import type { Change, SectionDifference } from '../../wire/settings/pack.ts'
+import { formatTime, omission, readMarkedTime, type SettingKind, withoutChecksum } from '@lvs/checks/core'
+import { joinWords, shorten } from '@lvs/plugin/text'
+import type { Change, SectionDifference } from '#wire/settings/pack.ts'
 import type { OnHosts } from './changes.ts'
 
 /** Up to this distance of two snapshots, the time of the second one is exact enough. */

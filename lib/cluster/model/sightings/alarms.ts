@@ -1,9 +1,9 @@
 /** The alarms about real clients. The monitoring host keeps them, because they must outlast a failover and a silent log. */
 
-import { mayBeOwn } from '../../../balancers/traffic/harm.ts'
-import { showsStatus } from '../../../balancers/traffic/judge.ts'
-import { limits } from '../../../core/limits.ts'
-import type { Alarm, Seen, Sighting } from '../../wire/sightings.ts'
+import { mayBeOwn } from '@lvs/checks/balancers'
+import { limits } from '@lvs/checks/core'
+import { showsStatus } from '#balancers/traffic/judge.ts'
+import type { Alarm, Seen, Sighting } from '#wire/sightings.ts'
 import { listUnseenServices } from '../evaluate/lost-sources.ts'
 import type { TrafficFinding } from '../evaluate/traffic/subject.ts'
 import type { Facts } from '../facts.ts'

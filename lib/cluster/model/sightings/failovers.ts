@@ -1,10 +1,10 @@
 /** Notices that VIPs have moved since the last run, and notes what their clients get from the new director. */
 
-import type { Setting } from '../../../core/setting.ts'
-import { keyOf } from '../../../simulation/vrrp/trackers.ts'
-import { type Failover, type Failovers, type HostSums, maxFailovers } from '../../wire/failovers.ts'
-import type { Snapshot } from '../../wire/look.ts'
-import { Unpacker } from '../../wire/settings/pack.ts'
+import type { Setting } from '@lvs/checks/core'
+import { keyOf } from '@lvs/checks/simulation'
+import { type Failover, type Failovers, type HostSums, maxFailovers } from '#wire/failovers.ts'
+import type { Snapshot } from '#wire/look.ts'
+import { Unpacker } from '#wire/settings/pack.ts'
 import type { Cluster } from '../cluster.ts'
 import { isClockSetBack } from '../evidence/failovers.ts'
 import type { Service } from '../parts.ts'

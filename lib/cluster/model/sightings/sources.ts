@@ -1,16 +1,14 @@
 /** Follows each source from run to run, so that a lost source differs from one that the cluster has never had. */
 
-import type { TrafficSource } from '../../../balancers/traffic/traffic.ts'
-import { longestLookSeconds } from '../../../balancers/traffic/traffic.ts'
-import { namesOf, orderBy, unique } from '../../../core/lists.ts'
-import { shorten } from '../../../core/text.ts'
-import { isCurrent } from '../../wire/sighting-times.ts'
-import type { Sighting } from '../../wire/sightings.ts'
+import { longestLookSeconds, type TrafficSource } from '@lvs/checks/balancers'
+import { namesOf, orderBy, unique } from '@lvs/checks/core'
+import { shorten } from '@lvs/plugin/text'
+import { isCurrent } from '#wire/sighting-times.ts'
+import type { Sighting } from '#wire/sightings.ts'
 import type { HostSource } from '../evidence/evidence.ts'
 import type { Facts } from '../facts.ts'
 import type { Fault } from '../fault.ts'
-import type { Problem } from '../problem.ts'
-import { isBrief } from '../problem.ts'
+import { isBrief, type Problem } from '../problem.ts'
 import { findOutliers } from '../traffic.ts'
 
 /** A source is lost once it has failed in so many runs. A reload or the rotation of a log only disturbs one. */

@@ -1,9 +1,8 @@
 /** When troubles began and ended. Mails need that to wait, and to tell an incident from its traces in the log. */
 
-import { checksum } from '../../../core/checksum.ts'
-import { sumOf } from '../../../core/lists.ts'
-import { hasTrait } from '../../rules/rule-index.ts'
-import type { Seen, Sighting } from '../../wire/sightings.ts'
+import { checksum, sumOf } from '@lvs/checks/core'
+import { hasTrait } from '#rules/rule-index.ts'
+import type { Seen, Sighting } from '#wire/sightings.ts'
 import { doClientsNotice, type Problem } from '../problem.ts'
 
 interface Past {

@@ -1,6 +1,6 @@
 /** Decides how strong the good news may be. Each step up needs more fresh evidence, so a lost source never makes it stronger. */
 
-import { unique } from '../../../core/lists.ts'
+import { unique } from '@lvs/checks/core'
 import type { Cluster } from '../cluster.ts'
 import { type Entry, isSuspicious } from '../evidence/evidence.ts'
 import type { Target } from '../fault.ts'

@@ -1,16 +1,15 @@
 /** Compares what a problem claims with the evidence of the same run. */
 
-import { shareOf } from '../../../balancers/traffic/traffic.ts'
-import { nextStart } from '../../../checks/keepalived-config/running/claims.ts'
-import { addressesOf } from '../../../core/address.ts'
-import type { Basis } from '../../../core/rule.ts'
-import { hasTrait, isMisreading } from '../../rules/rule-index.ts'
+import { shareOf } from '@lvs/checks/balancers'
+import { addressesOf } from '@lvs/checks/core'
+import { nextStart } from '@lvs/checks/helpers'
+import type { Basis } from '@lvs/checks/rules'
+import { hasTrait, isMisreading } from '#rules/rule-index.ts'
 import type { Entry } from '../evidence/evidence.ts'
 import type { Facts } from '../facts.ts'
 import type { Target } from '../fault.ts'
 import type { Director, Parts, Service, Vip } from '../parts.ts'
-import type { Problem } from '../problem.ts'
-import { findBasis } from '../problem.ts'
+import { findBasis, type Problem } from '../problem.ts'
 import { listUnused } from './unused.ts'
 import { findServedClients } from './unused-page.ts'
 

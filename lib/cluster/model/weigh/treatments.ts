@@ -1,12 +1,9 @@
 /** The cells of the table in weigh.ts. */
 
-import { describeRisk, nextStart } from '../../../checks/keepalived-config/running/claims.ts'
-import { withoutForecast } from '../../../checks/lvs-realserver/words.ts'
-import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
-import { formatCount } from '../../../core/limits.ts'
-import { type Phrase, say } from '../../../core/phrase.ts'
-import { shortenKey } from '../../../core/service.ts'
-import { joinWords, plural } from '../../../core/text.ts'
+import { type Action, elsewhere, fix, look, shortenKey } from '@lvs/checks/core'
+import { describeRisk, nextStart, withoutForecast } from '@lvs/checks/helpers'
+import { type Phrase, say } from '@lvs/plugin'
+import { formatCount, joinWords, plural } from '@lvs/plugin/text'
 import type { Entry } from '../evidence/evidence.ts'
 import type { Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'

@@ -1,9 +1,9 @@
 /** The checks ask for the start page, but an API may never have had one. */
 
-import { hasTrait } from '../../rules/rule-index.ts'
-import { isCurrent } from '../../wire/sighting-times.ts'
-import type { Sighting } from '../../wire/sightings.ts'
-import type { Visit } from '../../wire/websites.ts'
+import { hasTrait } from '#rules/rule-index.ts'
+import { isCurrent } from '#wire/sighting-times.ts'
+import type { Sighting } from '#wire/sightings.ts'
+import type { Visit } from '#wire/websites.ts'
 import type { Entry } from '../evidence/evidence.ts'
 import type { Facts } from '../facts.ts'
 import type { Service } from '../parts.ts'

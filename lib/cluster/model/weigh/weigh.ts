@@ -1,8 +1,8 @@
 /** The third stage sets the state of each problem from its basis and the evidence. It knows no rule by its id. */
 
-import type { Basis } from '../../../core/rule.ts'
-import type { State } from '../../../core/state.ts'
-import { hasTrait } from '../../rules/rule-index.ts'
+import type { Basis } from '@lvs/checks/rules'
+import type { State } from '@lvs/plugin'
+import { hasTrait } from '#rules/rule-index.ts'
 import type { Facts } from '../facts.ts'
 import type { Harm } from '../fault.ts'
 import { findBasis, type Problem } from '../problem.ts'

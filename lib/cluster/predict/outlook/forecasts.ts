@@ -1,12 +1,11 @@
 /** Every single failure in a short list, for the page of `status`. */
 
-import { groupAlike } from '../../../core/group-alike.ts'
-import { namesOf } from '../../../core/lists.ts'
-import type { State } from '../../../core/state.ts'
-import { count, withVerb } from '../../../core/text.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import type { Concern } from '../../model/problem.ts'
-import { nameKind } from '../../model/trees.ts'
+import { groupAlike, namesOf } from '@lvs/checks/core'
+import type { State } from '@lvs/plugin'
+import { count, withVerb } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import type { Concern } from '#model/problem.ts'
+import { nameKind } from '#model/trees.ts'
 import { predictFailures } from '../failures.ts'
 import { formatLongestGap, hasMoved, nameHolders } from '../moves.ts'
 import { type Prediction, stateOf } from '../prediction.ts'

@@ -1,13 +1,19 @@
 import { posix } from 'node:path'
-import { type File, toFileName, writeFiles, writeModules, writeSettings } from '../../../checks/lasting.ts'
-import { fixFlaw } from '../../../checks/lvs-realserver/vip-script/flaw.ts'
-import { type Action, fix, look, orElse, runCommand } from '../../../core/action.ts'
-import { familyOf } from '../../../core/address.ts'
-import type { NonEmpty } from '../../../core/group-alike.ts'
-import { quoteWord } from '../../../core/shell-word.ts'
-import { networkFolders } from '../../../core/systems.ts'
-import type { Obstacle } from '../../../probe/host/boot/effect.ts'
-import type { BootFact } from '../../wire/boot.ts'
+import {
+  type Action,
+  familyOf,
+  fix,
+  look,
+  type NonEmpty,
+  networkFolders,
+  orElse,
+  runCommand,
+} from '@lvs/checks/core'
+import { fixFlaw } from '@lvs/checks/helpers'
+import { type File, toFileName, writeFiles, writeModules, writeSettings } from '@lvs/checks/shared'
+import { quoteWord } from '@lvs/plugin/text'
+import type { Obstacle } from '#probe/boot/effect.ts'
+import type { BootFact } from '#wire/boot.ts'
 
 const saveRules: Action = fix('Save the rules of the packet filter, and enable the service that loads them')
 

@@ -1,7 +1,6 @@
-import { describeFlaw } from '../../../checks/lvs-realserver/vip-script/flaw.ts'
-import { explainLookalike } from '../../../core/lookalike.ts'
-import { joinWords } from '../../../core/text.ts'
-import type { BootFact, Need } from '../../wire/boot.ts'
+import { describeFlaw } from '@lvs/checks/helpers'
+import { explainLookalike, joinWords } from '@lvs/plugin/text'
+import type { BootFact, Need } from '#wire/boot.ts'
 
 /** `the VIP 192.0.2.10 on lo` */
 export function nameFact({ kind, name, value, device }: Need): string {

@@ -1,10 +1,10 @@
 /** The edits of a plan, in the words of keepalived.conf. */
-import { orderBy } from '../../../core/lists.ts'
-import { joinWords, shorten } from '../../../core/text.ts'
-import { hidden } from '../../../parsers/keepalived/file/secrets.ts'
-import { effects } from '../../../simulation/reload/effects.ts'
-import type { Entry } from '../../../simulation/reload/outline.ts'
-import type { Edit } from '../../../simulation/reload/plan.ts'
+import { orderBy } from '@lvs/checks/core'
+import { hidden } from '@lvs/checks/parsers'
+import { joinWords, shorten } from '@lvs/plugin/text'
+import { effects } from '#simulation/reload/effects.ts'
+import type { Entry } from '#simulation/reload/outline.ts'
+import type { Edit } from '#simulation/reload/plan.ts'
 import type { Change } from '../prediction.ts'
 import type { Pending } from './pending.ts'
 

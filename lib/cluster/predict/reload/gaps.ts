@@ -1,14 +1,13 @@
 /** What a prediction of a reload has not seen, or cannot see. */
 
-import { fix, orElse } from '../../../core/action.ts'
-import type { Gap } from '../../../core/gap.ts'
-import { spell } from '../../../core/phrase.ts'
-import { joinWords } from '../../../core/text.ts'
-import type { Edit } from '../../../simulation/reload/plan.ts'
-import { isReplacedBySorry } from '../../../simulation/reload/services.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import type { Concern } from '../../model/problem.ts'
-import { hasTrait } from '../../rules/rule-index.ts'
+import { fix, orElse } from '@lvs/checks/core'
+import { type Gap, spell } from '@lvs/plugin'
+import { joinWords } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import type { Concern } from '#model/problem.ts'
+import { hasTrait } from '#rules/rule-index.ts'
+import type { Edit } from '#simulation/reload/plan.ts'
+import { isReplacedBySorry } from '#simulation/reload/services.ts'
 import { adviseUpgrade, cannotPredict, checkLogAccess, makeGap, nameServices } from '../words.ts'
 import { hasKeyword, type Pending } from './pending.ts'
 

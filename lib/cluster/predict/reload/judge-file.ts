@@ -1,14 +1,13 @@
 /** What the new file does to keepalived itself. */
 
-import { elsewhere, fix, orElse } from '../../../core/action.ts'
-import { unique } from '../../../core/lists.ts'
-import type { State } from '../../../core/state.ts'
-import { joinWords, withVerb } from '../../../core/text.ts'
-import type { ConfigRule } from '../../../parsers/keepalived/config-rule.ts'
-import { type DefectName, defects, keywordOf } from '../../../simulation/reload/defects.ts'
-import type { Concern } from '../../model/problem.ts'
-import { findConfigRule } from '../../rules/rule-index.ts'
-import type { Mistake } from '../../wire/description/description.ts'
+import { elsewhere, fix, orElse, unique } from '@lvs/checks/core'
+import type { ConfigRule } from '@lvs/checks/parsers'
+import type { State } from '@lvs/plugin'
+import { joinWords, withVerb } from '@lvs/plugin/text'
+import type { Concern } from '#model/problem.ts'
+import { findConfigRule } from '#rules/rule-index.ts'
+import { type DefectName, defects, keywordOf } from '#simulation/reload/defects.ts'
+import type { Mistake } from '#wire/description/description.ts'
 import { describeEdit } from './changes.ts'
 import { type Pending, placeOf } from './pending.ts'
 

@@ -1,13 +1,11 @@
 /** What a reload does to the clients of the virtual servers. */
 
-import { ownConnections } from '../../../balancers/ipvs/counts.ts'
-import { fix } from '../../../core/action.ts'
-import { groupAlike } from '../../../core/group-alike.ts'
-import { sumOf } from '../../../core/lists.ts'
-import type { Mark } from '../../../core/mark.ts'
-import { count, joinWords, plural } from '../../../core/text.ts'
-import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
-import { countEntries, failChecks, serve } from '../../../simulation/ipvs/outcome.ts'
+import { fix, groupAlike, type Mark, sumOf } from '@lvs/checks/core'
+import { count, joinWords, plural } from '@lvs/plugin/text'
+import { ownConnections } from '#balancers/ipvs/counts.ts'
+import type { Concern } from '#model/problem.ts'
+import type { ServiceCourse } from '#simulation/ipvs/course.ts'
+import { countEntries, failChecks, serve } from '#simulation/ipvs/outcome.ts'
 import {
   addressesOf,
   countOpen,
@@ -17,11 +15,10 @@ import {
   isServing,
   type Member,
   type SimulatedPool,
-} from '../../../simulation/ipvs/pool.ts'
-import { timeToAdmit, timeToNotice } from '../../../simulation/ipvs/timing.ts'
-import type { ServerPlan } from '../../../simulation/reload/servers.ts'
-import type { ServicePlan } from '../../../simulation/reload/services.ts'
-import type { Concern } from '../../model/problem.ts'
+} from '#simulation/ipvs/pool.ts'
+import { timeToAdmit, timeToNotice } from '#simulation/ipvs/timing.ts'
+import type { ServerPlan } from '#simulation/reload/servers.ts'
+import type { ServicePlan } from '#simulation/reload/services.ts'
 import { adviseOnHash, describeQuorum, explainHash, harms } from '../services/outcomes.ts'
 import { aboutServices, checkDrift, formatSeconds, nameServices } from '../words.ts'
 import type { Reload } from './health.ts'

@@ -1,21 +1,25 @@
 /** The servers to which a new file sends other clients than the loaded one. A health check does not show that they can serve them. */
 
-import { portsOf } from '../../../checks/lvs-realserver/expected/targets.ts'
-import type { ServicePort } from '../../../checks/lvs-realserver/option-types.ts'
-import { familyOf, isOfLoopback } from '../../../core/address.ts'
-import { type Endpoint, parseEndpoint } from '../../../core/endpoint.ts'
-import { unique } from '../../../core/lists.ts'
-import type { Service } from '../../../core/service.ts'
-import { isInSubnet } from '../../../core/subnet.ts'
-import type { Tunnel } from '../../../core/tunnel.ts'
-import type { DescribedModel, DescribedRealServer } from '../../../parsers/keepalived/configuration.ts'
-import { gatewaysOf, usualPrefix } from '../../../simulation/ipvs/gateways.ts'
-import { isServing, type Member, poolsOf, type SimulatedPool } from '../../../simulation/ipvs/pool.ts'
-import type { ServicePlan } from '../../../simulation/reload/services.ts'
-import type { Director } from '../../../simulation/situation.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import { toSiteKey } from '../../site/file/service-key.ts'
-import type { Site } from '../../site/file/site.ts'
+import {
+  type Endpoint,
+  familyOf,
+  isInSubnet,
+  isOfLoopback,
+  parseEndpoint,
+  type Service,
+  type Tunnel,
+  unique,
+} from '@lvs/checks/core'
+import { portsOf } from '@lvs/checks/helpers'
+import type { ServicePort } from '@lvs/checks/options'
+import type { DescribedModel, DescribedRealServer } from '@lvs/checks/parsers'
+import type { Director } from '@lvs/checks/simulation'
+import type { Cluster } from '#model/cluster.ts'
+import { gatewaysOf, usualPrefix } from '#simulation/ipvs/gateways.ts'
+import { isServing, type Member, poolsOf, type SimulatedPool } from '#simulation/ipvs/pool.ts'
+import type { ServicePlan } from '#simulation/reload/services.ts'
+import { toSiteKey } from '#site/file/service-key.ts'
+import type { Site } from '#site/file/site.ts'
 import { listVipAddresses } from '../moves.ts'
 import { hasKeyword, listHeld, type Pending } from './pending.ts'
 

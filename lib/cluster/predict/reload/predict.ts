@@ -1,11 +1,11 @@
 /** What does loading these files do? */
 
-import { groupAlike } from '../../../core/group-alike.ts'
-import { severity } from '../../../core/state.ts'
-import { count, joinWords, withVerb } from '../../../core/text.ts'
-import type { Situation } from '../../../simulation/situation.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import type { Concern } from '../../model/problem.ts'
+import { groupAlike } from '@lvs/checks/core'
+import type { Situation } from '@lvs/checks/simulation'
+import { severity } from '@lvs/plugin'
+import { count, joinWords, withVerb } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import type { Concern } from '#model/problem.ts'
 import { predictFailures } from '../failures.ts'
 import { keyOf } from '../outlook/outlook.ts'
 import { isAllowed, makePrediction, type Prediction, sortConcerns, stateOf } from '../prediction.ts'

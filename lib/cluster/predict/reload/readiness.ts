@@ -1,25 +1,26 @@
 /** What the results of check_lvs_realserver show about a new server. By NRPE, they may be about other services too. */
 
-import { quietArp } from '../../../checks/kernel/commands.ts'
-import { commandToSet, keepSysctls, keepVips } from '../../../checks/lasting.ts'
-import type { ServicePort } from '../../../checks/lvs-realserver/option-types.ts'
-import { report as reportService } from '../../../checks/lvs-realserver/service/rules.ts'
-import { judgeUnpacking } from '../../../checks/lvs-realserver/tunnel/unpacking.ts'
-import { report as reportVip } from '../../../checks/lvs-realserver/vips/rules.ts'
-import { keyOfService, listPorts, namePorts, nameVips } from '../../../checks/lvs-realserver/words.ts'
-import { fix, joinCommands } from '../../../core/action.ts'
-import { familyOf, fullLength } from '../../../core/address.ts'
-import type { Finding } from '../../../core/finding.ts'
-import type { CheckedVip, Observed } from '../../../core/observed.ts'
-import { say, thisHost } from '../../../core/phrase.ts'
-import type { RuleId } from '../../../core/rule.ts'
-import { isInSubnet } from '../../../core/subnet.ts'
-import { joinWords, plural } from '../../../core/text.ts'
-import { summarize } from '../../agent/summarize.ts'
-import { dependsOnTunnelType } from '../../model/normalize/tunnels.ts'
-import { hasTrait } from '../../rules/rule-index.ts'
-import type { SentProblem } from '../../wire/answer.ts'
-import type { TunnelEnds } from '../../wire/tunnels.ts'
+import { familyOf, fix, fullLength, isInSubnet, joinCommands, thisHost } from '@lvs/checks/core'
+import type { CheckedVip, Observed } from '@lvs/checks/facts'
+import {
+  judgeUnpacking,
+  keyOfService,
+  listPorts,
+  namePorts,
+  nameVips,
+  reportService,
+  reportVips as reportVip,
+} from '@lvs/checks/helpers'
+import type { ServicePort } from '@lvs/checks/options'
+import { commandToSet, keepSysctls, keepVips, quietArp } from '@lvs/checks/shared'
+import { say } from '@lvs/plugin'
+import { joinWords, plural } from '@lvs/plugin/text'
+import { summarize } from '#agent/summarize.ts'
+import { dependsOnTunnelType } from '#model/normalize/tunnels.ts'
+import type { Finding, RuleId } from '#rules/findings.ts'
+import { hasTrait } from '#rules/rule-index.ts'
+import type { SentProblem } from '#wire/answer.ts'
+import type { TunnelEnds } from '#wire/tunnels.ts'
 import type { NewServer } from './new-servers.ts'
 
 /** Of one call of check_lvs_realserver. */

@@ -1,5 +1,5 @@
-import { listPorts } from '../../../checks/lvs-realserver/words.ts'
-import { groupAlike } from '../../../core/group-alike.ts'
+import { groupAlike } from '@lvs/checks/core'
+import { listPorts } from '@lvs/checks/helpers'
 import type { NewServer } from './new-servers.ts'
 
 /** The options of one call of check_lvs_realserver. */

@@ -1,10 +1,10 @@
 /** Virtual servers that would rely on a broken health check, or on a broken server. */
 
-import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
-import { joinWords } from '../../../core/text.ts'
-import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import type { Concern, Problem } from '../../model/problem.ts'
+import { groupAlike, type NonEmpty } from '@lvs/checks/core'
+import { joinWords } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import type { Concern, Problem } from '#model/problem.ts'
+import type { ServiceCourse } from '#simulation/ipvs/course.ts'
 import { blame, findBrokenCheck, findBrokenServer, isCertain } from '../broken.ts'
 import { aboutServices, listWrong, nameServices, serviceFails, unpredictable } from '../words.ts'
 import { findPool, nameServers } from './places.ts'

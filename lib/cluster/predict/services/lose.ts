@@ -1,7 +1,7 @@
 /** What the loss of some servers does to each pool that has clients. */
 
-import type { Balancer } from '../../../balancers/balancer.ts'
 import {
+  type Balancer,
   hasDetour,
   hasServer,
   isUsable,
@@ -9,13 +9,12 @@ import {
   listServing,
   type Pool,
   type Server,
-} from '../../../balancers/tree.ts'
-import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
-import { namesOf } from '../../../core/lists.ts'
-import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
-import type { Placed } from '../../../simulation/ipvs/holders.ts'
-import { loseServer } from '../../../simulation/ipvs/lose-server.ts'
-import type { Cluster } from '../../model/cluster.ts'
+} from '@lvs/checks/balancers'
+import { groupAlike, type NonEmpty, namesOf } from '@lvs/checks/core'
+import type { Cluster } from '#model/cluster.ts'
+import type { ServiceCourse } from '#simulation/ipvs/course.ts'
+import type { Placed } from '#simulation/ipvs/holders.ts'
+import { loseServer } from '#simulation/ipvs/lose-server.ts'
 import { findBrokenCheck } from '../broken.ts'
 import { addUpKnown } from '../prediction.ts'
 import { listPlaces } from './places.ts'

@@ -1,17 +1,24 @@
 /** Virtual servers that do not serve all new clients after an event. */
 
-import { ipvs } from '../../../balancers/ipvs/balancer.ts'
-import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
-import { type About, joinAbout } from '../../../core/finding.ts'
-import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
-import { unique } from '../../../core/lists.ts'
-import { joinWords, plural } from '../../../core/text.ts'
-import { findScheduler } from '../../../parsers/ipvs/schedulers.ts'
-import type { OutcomeReason, ServiceCourse } from '../../../simulation/ipvs/course.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import type { Concern, Problem } from '../../model/problem.ts'
-import type { ReasonId } from '../../rules/concerns.ts'
-import { toSiteKey } from '../../site/file/service-key.ts'
+import { ipvs } from '@lvs/checks/balancers'
+import {
+  type About,
+  type Action,
+  elsewhere,
+  fix,
+  groupAlike,
+  joinAbout,
+  look,
+  type NonEmpty,
+  unique,
+} from '@lvs/checks/core'
+import { findScheduler } from '@lvs/checks/parsers'
+import { joinWords, plural } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import type { Concern, Problem } from '#model/problem.ts'
+import type { ReasonId } from '#rules/concerns.ts'
+import type { OutcomeReason, ServiceCourse } from '#simulation/ipvs/course.ts'
+import { toSiteKey } from '#site/file/service-key.ts'
 import { findMax } from '../prediction.ts'
 import { aboutServices, checkDrift, expireTemplates, formatPlace, listWrong, nameServices } from '../words.ts'
 import { findBlindness, judgeRemaining, reportBlindness } from './broken-parts.ts'

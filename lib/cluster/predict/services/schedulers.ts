@@ -1,12 +1,12 @@
 /** Each scheduler is a module of the kernel. If it does not load, a reload keeps the old scheduler, but a start loses the virtual server. */
 
-import { elsewhere, fix } from '../../../core/action.ts'
-import type { Gap } from '../../../core/gap.ts'
-import { quoteWord } from '../../../core/shell-word.ts'
-import type { DescribedModel } from '../../../parsers/keepalived/configuration.ts'
-import { poolsOf, type SimulatedPool } from '../../../simulation/ipvs/pool.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import type { Concern } from '../../model/problem.ts'
+import { elsewhere, fix } from '@lvs/checks/core'
+import type { DescribedModel } from '@lvs/checks/parsers'
+import type { Gap } from '@lvs/plugin'
+import { quoteWord } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import type { Concern } from '#model/problem.ts'
+import { poolsOf, type SimulatedPool } from '#simulation/ipvs/pool.ts'
 import { findSimulated } from '../moves.ts'
 import { aboutServices, makeGap, nameServices, unpredictable } from '../words.ts'
 

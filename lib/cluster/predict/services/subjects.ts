@@ -7,15 +7,14 @@ import {
   type Server,
   type Tree,
   type Website,
-} from '../../../balancers/tree.ts'
-import { groupAlike } from '../../../core/group-alike.ts'
-import { namesOf, unique } from '../../../core/lists.ts'
-import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
-import { indexHolders } from '../../../simulation/ipvs/holders.ts'
-import type { Situation } from '../../../simulation/situation.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import type { OwnTree, RealServer } from '../../model/parts.ts'
-import { listProxyTrees } from '../../model/trees.ts'
+} from '@lvs/checks/balancers'
+import { groupAlike, namesOf, unique } from '@lvs/checks/core'
+import type { Situation } from '@lvs/checks/simulation'
+import type { Cluster } from '#model/cluster.ts'
+import type { OwnTree, RealServer } from '#model/parts.ts'
+import { listProxyTrees } from '#model/trees.ts'
+import type { ServiceCourse } from '#simulation/ipvs/course.ts'
+import { indexHolders } from '#simulation/ipvs/holders.ts'
 import { findLeaders } from '../moves.ts'
 
 /** A host with all servers on it, or one server by its name. Only a real server has addresses and an agent. */

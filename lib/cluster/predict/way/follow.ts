@@ -1,11 +1,11 @@
 /** Follows the clients of each service from hop to hop. A good verdict needs a yes for each hop. */
 
-import { fix } from '../../../core/action.ts'
-import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
-import type { Event, Situation } from '../../../simulation/situation.ts'
-import { type Cluster, hasConfiguration } from '../../model/cluster.ts'
-import type { Service } from '../../model/parts.ts'
-import type { Concern, Problem } from '../../model/problem.ts'
+import { fix } from '@lvs/checks/core'
+import type { Event, Situation } from '@lvs/checks/simulation'
+import { type Cluster, hasConfiguration } from '#model/cluster.ts'
+import type { Service } from '#model/parts.ts'
+import type { Concern, Problem } from '#model/problem.ts'
+import type { ServiceCourse } from '#simulation/ipvs/course.ts'
 import { judgeVips } from '../judge-vips.ts'
 import { findSimulated, hasMoved, type Move } from '../moves.ts'
 import { listHurting } from '../present.ts'

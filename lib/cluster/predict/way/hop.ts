@@ -1,9 +1,9 @@
-import type { RuleId } from '../../../core/rule.ts'
-import type { Director as Simulated } from '../../../simulation/situation.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import type { Director, Service } from '../../model/parts.ts'
-import type { Concern } from '../../model/problem.ts'
-import type { ReasonId } from '../../rules/concerns.ts'
+import type { Director as Simulated } from '@lvs/checks/simulation'
+import type { Cluster } from '#model/cluster.ts'
+import type { Director, Service } from '#model/parts.ts'
+import type { Concern } from '#model/problem.ts'
+import type { ReasonId } from '#rules/concerns.ts'
+import type { RuleId } from '#rules/findings.ts'
 
 /** In the order of a packet: one director has the VIP, it keeps it, its filter lets clients in, it has the service, and a server answers. */
 export const hopNames = ['holder', 'address', 'filter', 'service', 'server'] as const

@@ -1,15 +1,13 @@
 /** A failover that has really happened answers the hops that only a failover can show. */
 
-import { formatDay } from '../../../core/days.ts'
-import { groupAlike } from '../../../core/group-alike.ts'
-import { joinWords } from '../../../core/text.ts'
-import type { Event } from '../../../simulation/situation.ts'
-import { keyOf } from '../../../simulation/vrrp/trackers.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import type { Handover, Precedent } from '../../model/evidence/evidence.ts'
-import { nameService } from '../../model/names.ts'
-import type { Service } from '../../model/parts.ts'
-import type { ReasonId } from '../../rules/concerns.ts'
+import { formatDay, groupAlike } from '@lvs/checks/core'
+import { type Event, keyOf } from '@lvs/checks/simulation'
+import { joinWords } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import type { Handover, Precedent } from '#model/evidence/evidence.ts'
+import { nameService } from '#model/names.ts'
+import type { Service } from '#model/parts.ts'
+import type { ReasonId } from '#rules/concerns.ts'
 import type { Move } from '../moves.ts'
 import { type Hop, type Visit, yes } from './hop.ts'
 

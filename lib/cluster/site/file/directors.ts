@@ -1,19 +1,24 @@
-import { fix } from '../../../core/action.ts'
-import { addressesOf, parseAddress } from '../../../core/address.ts'
-import { parseHost } from '../../../core/endpoint.ts'
-import { unique } from '../../../core/lists.ts'
-import { formatService, type Service } from '../../../core/service.ts'
-import type {
-  DescribedInstance,
-  DescribedModel,
-  DescribedRealServer,
-  DescribedVirtualServer,
-  OtherServer,
-} from '../../../parsers/keepalived/configuration.ts'
-import { listAllServers, servicesOf } from '../../../parsers/keepalived/services.ts'
-import type { Failure } from '../../../probe/outcome.ts'
-import type { Description } from '../../wire/description/description.ts'
-import type { FloatingAddress } from '../../wire/layout.ts'
+import {
+  addressesOf,
+  fix,
+  formatService,
+  parseAddress,
+  parseHost,
+  type Service,
+  unique,
+} from '@lvs/checks/core'
+import {
+  type DescribedInstance,
+  type DescribedModel,
+  type DescribedRealServer,
+  type DescribedVirtualServer,
+  listAllServers,
+  type OtherServer,
+  servicesOf,
+} from '@lvs/checks/parsers'
+import type { Failure } from '@lvs/checks/probe'
+import type { Description } from '#wire/description/description.ts'
+import type { FloatingAddress } from '#wire/layout.ts'
 import { Refusal } from '../options/refusal.ts'
 import { toSiteKey } from './service-key.ts'
 import type { Site, SiteDirector } from './site.ts'

@@ -1,17 +1,14 @@
-import { formatEndpoint } from '../../../core/endpoint.ts'
-import { unique } from '../../../core/lists.ts'
-import type {
-  DescribedInstance,
-  DescribedModel,
-  DescribedVirtualServer,
-} from '../../../parsers/keepalived/configuration.ts'
-import type { Sourced } from '../../../parsers/keepalived/model.ts'
-import { unknownVersion } from '../../../parsers/keepalived/version.ts'
-import { withoutSecrets } from '../../../parsers/keepalived/without-secrets.ts'
-import type { Deadline } from '../../../probe/deadline.ts'
-import { readModel, readWhole } from '../../../probe/host/config-model.ts'
-import { type Outcome, success } from '../../../probe/outcome.ts'
-import type { Probes } from '../../../probe/probes.ts'
+import { formatEndpoint, unique } from '@lvs/checks/core'
+import {
+  type DescribedInstance,
+  type DescribedModel,
+  type DescribedVirtualServer,
+  type Sourced,
+  unknownVersion,
+} from '@lvs/checks/parsers'
+import { type Outcome, type Probes, readModel, readWhole, success } from '@lvs/checks/probe'
+import type { Deadline } from '@lvs/plugin'
+import { withoutSecrets } from '#parsers/keepalived/without-secrets.ts'
 import { type Copy, type DirectorSource, listPathParts } from './directors.ts'
 import type { SiteDirector } from './site.ts'
 

@@ -1,4 +1,6 @@
 import { dirname } from 'node:path'
+import { fix, type Hint, look } from '@lvs/checks/core'
+import { spellAction } from '@lvs/plugin'
 import {
   type Document,
   type ErrorCode,
@@ -10,7 +12,6 @@ import {
   visit,
 } from 'yaml'
 import * as z from 'zod'
-import { fix, type Hint, look, spellAction } from '../../../core/action.ts'
 import { Refusal } from '../options/refusal.ts'
 import { type Site, siteSchema } from './site.ts'
 import { adapt } from './site-adapt.ts'

@@ -1,7 +1,5 @@
 /** The keys of services in the site file: `192.0.2.10:80`, `[2001:db8::10]:53/udp`, `fwmark 1`. */
-import { parseAddress } from '../../../core/address.ts'
-import { type Endpoint, formatEndpoint, parseEndpoint } from '../../../core/endpoint.ts'
-import { shortenKey } from '../../../core/service.ts'
+import { type Endpoint, formatEndpoint, parseAddress, parseEndpoint, shortenKey } from '@lvs/checks/core'
 
 export interface KeyParts extends Endpoint {
   /** Absent for TCP. */

@@ -1,4 +1,4 @@
-import type { Probes } from '../../../probe/probes.ts'
+import type { Probes } from '@lvs/checks/probe'
 import { locateHostKeys, setupKey } from './ssh-login.ts'
 
 /** For hosts that refuse Ed25519, as in FIPS mode. */

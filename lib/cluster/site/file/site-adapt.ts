@@ -1,18 +1,19 @@
 import { resolve } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { driftOptions } from '../../../checks/ipvs-drift/options.ts'
-import { configOptions } from '../../../checks/keepalived-config/options.ts'
-import { directorOptions } from '../../../checks/lvs-director/options.ts'
-import { realServerOptions } from '../../../checks/lvs-realserver/options.ts'
-import { conflictOptions } from '../../../checks/vip-conflict/options.ts'
-import { pingOptions } from '../../../checks/vip-ping/options.ts'
-import { dnsOptions } from '../../../checks/vip-service/dns/options.ts'
-import { httpOptions } from '../../../checks/vip-service/http/options.ts'
-import { tcpOptions } from '../../../checks/vip-service/tcp/options.ts'
-import { udpOptions } from '../../../checks/vip-service/udp/options.ts'
-import { commonOptions } from '../../../runtime/cli/common.ts'
-import type { Kind, Option, Table } from '../../../runtime/cli/option.ts'
-import { file } from '../../../runtime/cli/option-types.ts'
+import {
+  configOptions,
+  conflictOptions,
+  directorOptions,
+  dnsOptions,
+  driftOptions,
+  httpOptions,
+  pingOptions,
+  realServerOptions,
+  tcpOptions,
+  udpOptions,
+} from '@lvs/checks/options'
+import { file, type Kind, type Option, type Table } from '@lvs/plugin'
+import { commonOptions } from '@lvs/plugin/runner'
 import { failoverOptions } from '../options/failover-options.ts'
 import { clusterOptions } from '../options/options.ts'
 import { type Path, type Shape, shapeBelow } from './site-shape.ts'

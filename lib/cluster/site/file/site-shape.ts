@@ -1,9 +1,8 @@
 /** What the schema shows about a mistake in a site file: how to explain it, and whether the checks may skip it. */
 
+import { fix, type Hint } from '@lvs/checks/core'
+import { advise, count, nearest, quote } from '@lvs/plugin/text'
 import type * as z from 'zod'
-import { fix, type Hint } from '../../../core/action.ts'
-import { advise, nearest } from '../../../core/nearest.ts'
-import { count, quote } from '../../../core/text.ts'
 
 export type Path = readonly PropertyKey[]
 

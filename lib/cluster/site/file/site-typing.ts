@@ -1,16 +1,16 @@
 /** How people type the values of a site file. */
 
-import { type Document, visit } from 'yaml'
-import { fix } from '../../../core/action.ts'
+import { fix } from '@lvs/checks/core'
 import {
   findLookalikes,
   hasTypographicQuotes,
   type Lookalike,
   listPastedLines,
   toAscii,
+  undecodable,
   writeFix,
-} from '../../../core/lookalike.ts'
-import { undecodable } from '../../../core/saved-text.ts'
+} from '@lvs/plugin/text'
+import { type Document, visit } from 'yaml'
 import type { SiteMistake } from './site-shape.ts'
 
 /** An unquoted value that YAML reads as a number or as a truth value. Only its place shows whether it is a text. */

@@ -1,6 +1,5 @@
+import { explainLongName, parseAddress, parseHost } from '@lvs/checks/core'
 import * as z from 'zod'
-import { parseAddress } from '../../../core/address.ts'
-import { explainLongName, parseHost } from '../../../core/endpoint.ts'
 
 /** The kinds of values in a site file. Each may reach a generated file, so each allows only what the writers can escape. */
 

@@ -1,4 +1,4 @@
-import { quoteWords } from '../../../core/shell-word.ts'
+import { quoteWords } from '@lvs/plugin/text'
 
 /**
  * `status` runs all checks of a host. `history` adds the log of a director, and `describe` asks for its configuration.

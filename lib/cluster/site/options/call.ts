@@ -1,7 +1,6 @@
-import type { AnyMode, Check } from '../../../runtime/check.ts'
-import { commonOptions } from '../../../runtime/cli/common.ts'
-import type { Option, Table } from '../../../runtime/cli/option.ts'
-import { textsOf } from '../../../runtime/cli/parse.ts'
+import type { AnyMode, Check } from '@lvs/checks/runtime'
+import type { Option, Table } from '@lvs/plugin'
+import { commonOptions, textsOf } from '@lvs/plugin/runner'
 
 export type Value = true | string | readonly string[]
 

@@ -1,4 +1,4 @@
-import { quoteWord } from '../../../core/shell-word.ts'
+import { quoteWord } from '@lvs/plugin/text'
 import type { NamingOptions } from './directors-options.ts'
 
 /** The words that name the same cluster for another command. */

@@ -1,6 +1,5 @@
-import { configId, noKeepalivedOption } from '../../../checks/config-options.ts'
-import { flag, type Kind, many, single, type Values, withDefault } from '../../../runtime/cli/option.ts'
-import { file, seconds, text } from '../../../runtime/cli/option-types.ts'
+import { configId, noKeepalivedOption } from '@lvs/checks/options'
+import { file, flag, type Kind, many, seconds, single, text, type Values, withDefault } from '@lvs/plugin'
 
 /** `NAME=VALUE` or `NAME VALUE`, in one line. */
 export const sshOption = /^ *[A-Za-z][A-Za-z0-9]*[ =][^\x00-\x1f\x7f]+$/
@@ -40,6 +39,8 @@ export const directorsOptions = {
     help: 'The directors have no keepalived: ipvsadm, ldirectord or another program fills their IPVS tables.',
   },
   ssh: flag({
+    adviseUnknown: written =>
+      /^(?:H|host(?:name)?s?|directors?)$/.test(written) ? 'name the directors without an option' : undefined,
     help: 'Ask the directors and real servers by ssh instead of NRPE. It must work without a password.',
     section: 'Agents',
     main: true,

@@ -1,5 +1,4 @@
-import { type Given, idleOnMetrics } from '../../../runtime/cli/common.ts'
-import type { Idle } from '../../../runtime/cli/idle.ts'
+import { type Given, type Idle, idleOnMetrics } from '@lvs/plugin'
 import { directorsOptions, validateSshOptions } from './directors-options.ts'
 import { clusterOptions, namesCluster, transportIdle } from './options.ts'
 

@@ -1,6 +1,6 @@
 /** The times that people type for `--at`. */
 
-import type { Kind } from '../../../runtime/cli/option.ts'
+import type { Kind } from '@lvs/plugin'
 import { findMidnight, type PastedTime, type Reading, readPastedTime } from './pasted-time.ts'
 
 /** A minute or a second, in milliseconds since the epoch. `to` is not a part of it. */

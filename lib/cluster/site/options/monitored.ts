@@ -1,6 +1,5 @@
-import { checksum } from '../../../core/checksum.ts'
-import { formatEndpoint } from '../../../core/endpoint.ts'
-import type { Layout } from '../../wire/layout.ts'
+import { checksum, formatEndpoint } from '@lvs/checks/core'
+import type { Layout } from '#wire/layout.ts'
 
 /** The formats of `lvs-checks objects` whose services can pass `--generated`. */
 export const monitoringSystems = ['nagios', 'icinga2'] as const

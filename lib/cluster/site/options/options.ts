@@ -1,10 +1,25 @@
-import { leaderScriptOption } from '../../../checks/config-options.ts'
-import { commonOptions, families, type Given, idleOnMetrics } from '../../../runtime/cli/common.ts'
-import type { Idle } from '../../../runtime/cli/idle.ts'
-import { flag, type Kind, many, single, type Values, withDefault } from '../../../runtime/cli/option.ts'
-import { choice, duration, file, integer, seconds, text } from '../../../runtime/cli/option-types.ts'
-import { handoverLine } from '../../wire/handover.ts'
-import { alarmCount, previousResults } from '../../wire/memory.ts'
+import { leaderScriptOption } from '@lvs/checks/options'
+import {
+  choice,
+  duration,
+  families,
+  file,
+  flag,
+  type Given,
+  type Idle,
+  idleOnMetrics,
+  integer,
+  type Kind,
+  many,
+  seconds,
+  single,
+  text,
+  type Values,
+  withDefault,
+} from '@lvs/plugin'
+import { commonOptions } from '@lvs/plugin/runner'
+import { handoverLine } from '#wire/handover.ts'
+import { alarmCount, previousResults } from '#wire/memory.ts'
 import {
   type DirectorsOptions,
   directorsOptions,

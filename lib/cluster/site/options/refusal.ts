@@ -1,8 +1,6 @@
-import { fix, type Hint } from '../../../core/action.ts'
-import { unique } from '../../../core/lists.ts'
-import { nearest } from '../../../core/nearest.ts'
-import { listSome, quote } from '../../../core/text.ts'
-import { explainSystemError } from '../../../probe/system-error.ts'
+import { fix, type Hint, unique } from '@lvs/checks/core'
+import { explainSystemError } from '@lvs/checks/probe'
+import { listSome, nearest, quote } from '@lvs/plugin/text'
 
 /** Thrown if nothing can be written. Its message says why, in one sentence without a full stop. */
 export class Refusal extends Error {

@@ -1,6 +1,5 @@
-import { describeAge } from '../../../core/days.ts'
-import { parseState, type State } from '../../../core/state.ts'
-import { type Kind, single } from '../../../runtime/cli/option.ts'
+import { describeAge } from '@lvs/checks/core'
+import { type Kind, parseState, type State, single } from '@lvs/plugin'
 
 /** How a service uses the look that the services of its cluster share. */
 export interface Sharing {

@@ -1,9 +1,7 @@
-import { addressesOf } from '../../../core/address.ts'
-import { formatEndpoint } from '../../../core/endpoint.ts'
-import type { About } from '../../../core/finding.ts'
-import type { Values } from '../../../core/values.ts'
-import type { Report } from '../../wire/answer.ts'
-import type { Layout, VirtualService } from '../../wire/layout.ts'
+import { type About, addressesOf, formatEndpoint } from '@lvs/checks/core'
+import type { Values } from '@lvs/checks/rules'
+import type { Report } from '#wire/answer.ts'
+import type { Layout, VirtualService } from '#wire/layout.ts'
 
 /** The parts of a cluster that a problem is about. undefined: it names none, so it may concern all of them. */
 export interface Subjects<Service> {

@@ -1,7 +1,5 @@
+import { addressesOf, familyOf, formatEndpoint, unique } from '@lvs/checks/core'
 import { stringify } from 'yaml'
-import { addressesOf, familyOf } from '../../../core/address.ts'
-import { formatEndpoint } from '../../../core/endpoint.ts'
-import { unique } from '../../../core/lists.ts'
 import {
   type Director,
   type DirectorSource,

@@ -1,5 +1,4 @@
-import { unique } from '../../../core/lists.ts'
-import { type Family, listSystems } from '../../../core/systems.ts'
+import { type Family, listSystems, unique } from '@lvs/checks/core'
 import type { Site } from '../file/site.ts'
 import { findSshUser, setupUser } from '../file/ssh-login.ts'
 import type { Plan } from './plan.ts'

@@ -1,4 +1,4 @@
-import { alarmCount } from '../../wire/memory.ts'
+import { alarmCount } from '#wire/memory.ts'
 import type { Site } from '../file/site.ts'
 import { type Call, dropSwitchedOff } from '../options/call.ts'
 import type { Plan, PlanHost, PlanQuestion, PlanReminder, PlanService } from './plan.ts'

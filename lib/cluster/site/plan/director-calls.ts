@@ -1,5 +1,5 @@
-import type { directorOptions } from '../../../checks/lvs-director/options.ts'
-import { defaultConfigs } from '../../../parsers/host/keepalived-process.ts'
+import type { directorOptions } from '@lvs/checks/options'
+import { defaultConfigs } from '@lvs/checks/parsers'
 import type { Director } from '../file/directors.ts'
 import type { Site, SiteDirector } from '../file/site.ts'
 import { type Call, dropSwitchedOff, valuesOf } from '../options/call.ts'

@@ -1,5 +1,4 @@
-import { familyOf } from '../../../core/address.ts'
-import { groupAlike } from '../../../core/group-alike.ts'
+import { familyOf, groupAlike } from '@lvs/checks/core'
 import type { VirtualService } from '../file/directors.ts'
 
 /** The IPv4 address of a real server and its IPv6 address. */

@@ -1,7 +1,6 @@
 /** The services that Nagios or Icinga gets for each director and each real server. */
 
-import { defaultConfigs } from '../../../parsers/host/keepalived-process.ts'
-import type { DescribedModel } from '../../../parsers/keepalived/configuration.ts'
+import { type DescribedModel, defaultConfigs } from '@lvs/checks/parsers'
 import type { Director } from '../file/directors.ts'
 import type { Site } from '../file/site.ts'
 import type { Call } from '../options/call.ts'

@@ -1,8 +1,11 @@
-import { unique } from '../../../core/lists.ts'
-import { formatService } from '../../../core/service.ts'
-import type { DescribedModel, DescribedVirtualServer } from '../../../parsers/keepalived/configuration.ts'
-import { listAllServers, servicesOf } from '../../../parsers/keepalived/services.ts'
-import type { ConfiguredInstance, ConfiguredServer, Layout, VirtualService } from '../../wire/layout.ts'
+import { formatService, unique } from '@lvs/checks/core'
+import {
+  type DescribedModel,
+  type DescribedVirtualServer,
+  listAllServers,
+  servicesOf,
+} from '@lvs/checks/parsers'
+import type { ConfiguredInstance, ConfiguredServer, Layout, VirtualService } from '#wire/layout.ts'
 import { vipsOf } from '../file/directors.ts'
 
 const serviceLimit = 20_000

@@ -1,7 +1,5 @@
-import { familyOf, isOfLoopback } from '../../../core/address.ts'
-import { formatEndpoint } from '../../../core/endpoint.ts'
-import { unique } from '../../../core/lists.ts'
-import { isWildcard } from '../../../parsers/host/socket.ts'
+import { familyOf, formatEndpoint, isOfLoopback, unique } from '@lvs/checks/core'
+import { isWildcard } from '@lvs/checks/parsers'
 
 /** A TCP socket of a director. */
 interface Listener {

@@ -1,4 +1,4 @@
-import { familyOf } from '../../../core/address.ts'
+import { familyOf } from '@lvs/checks/core'
 import {
   type Director,
   type DirectorSource,

@@ -1,5 +1,4 @@
-import { familyOf, parseAddress } from '../../../core/address.ts'
-import type { Protocol } from '../../../core/service.ts'
+import { familyOf, type Protocol, parseAddress } from '@lvs/checks/core'
 import { type Director, listMoving, type VirtualService } from '../file/directors.ts'
 import { parseSiteKey } from '../file/service-key.ts'
 import type { Site } from '../file/site.ts'

@@ -1,6 +1,5 @@
-import { fix } from '../../../core/action.ts'
-import { namesOf } from '../../../core/lists.ts'
-import { findOwnServers } from '../../../parsers/keepalived/own-servers.ts'
+import { fix, namesOf } from '@lvs/checks/core'
+import { findOwnServers } from '@lvs/checks/parsers'
 import {
   type DirectorSource,
   hasOnlyCopies,

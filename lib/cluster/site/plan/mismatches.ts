@@ -1,10 +1,6 @@
-import { fix, type Hint, look } from '../../../core/action.ts'
-import { parseAddress } from '../../../core/address.ts'
-import { formatEndpoint } from '../../../core/endpoint.ts'
-import { namesOf, unique } from '../../../core/lists.ts'
-import { advise } from '../../../core/nearest.ts'
-import { plural, quote, withVerb } from '../../../core/text.ts'
-import { listAllServers } from '../../../parsers/keepalived/services.ts'
+import { fix, formatEndpoint, type Hint, look, namesOf, parseAddress, unique } from '@lvs/checks/core'
+import { listAllServers } from '@lvs/checks/parsers'
+import { advise, plural, quote, withVerb } from '@lvs/plugin/text'
 import {
   type Director,
   listFloating,

@@ -1,10 +1,8 @@
 /** A director describes all that it has seen in its IPVS table. This file selects what belongs to the cluster. */
 
-import { isSelected, serviceFilter } from '../../../checks/ipvs-drift/options.ts'
-import { parseAddress } from '../../../core/address.ts'
-import { formatService } from '../../../core/service.ts'
-import type { DescribedModel, OtherServer } from '../../../parsers/keepalived/configuration.ts'
-import { servicesOf } from '../../../parsers/keepalived/services.ts'
+import { formatService, parseAddress } from '@lvs/checks/core'
+import { isSelected, serviceFilter } from '@lvs/checks/options'
+import { type DescribedModel, type OtherServer, servicesOf } from '@lvs/checks/parsers'
 import { toSiteKey } from '../file/service-key.ts'
 import type { Site } from '../file/site.ts'
 import { dropSwitchedOff, valuesOf } from '../options/call.ts'

@@ -1,15 +1,13 @@
-import { proxyOptions } from '../../../checks/vip-service/options.ts'
-import { addressesOf } from '../../../core/address.ts'
-import { formatEndpoint } from '../../../core/endpoint.ts'
-import { formatService } from '../../../core/service.ts'
-import type {
-  DescribedChecker,
-  DescribedModel,
-  DescribedVirtualServer,
-} from '../../../parsers/keepalived/configuration.ts'
-import { servicesOf } from '../../../parsers/keepalived/services.ts'
-import { hideInChecker } from '../../../parsers/keepalived/without-secrets.ts'
-import { findInstance } from '../../wire/floating.ts'
+import { addressesOf, formatEndpoint, formatService } from '@lvs/checks/core'
+import { proxyOptions } from '@lvs/checks/options'
+import {
+  type DescribedChecker,
+  type DescribedModel,
+  type DescribedVirtualServer,
+  servicesOf,
+} from '@lvs/checks/parsers'
+import { hideInChecker } from '#parsers/keepalived/without-secrets.ts'
+import { findInstance } from '#wire/floating.ts'
 import type {
   ConfiguredInstance,
   FloatingAddress,
@@ -17,7 +15,7 @@ import type {
   Layout,
   PageRequest,
   VirtualService,
-} from '../../wire/layout.ts'
+} from '#wire/layout.ts'
 import { type DirectorSource, listFloating, listOwnVips } from '../file/directors.ts'
 import { parseSiteKey, toSiteKey } from '../file/service-key.ts'
 import type { Site } from '../file/site.ts'

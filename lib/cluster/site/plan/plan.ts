@@ -1,4 +1,4 @@
-import type { WhyUnasked } from '../../wire/layout.ts'
+import type { WhyUnasked } from '#wire/layout.ts'
 import type { KeyParts } from '../file/service-key.ts'
 import type { SiteQuestion } from '../file/site.ts'
 import type { Call } from '../options/call.ts'

@@ -1,16 +1,19 @@
 /** What to ask a name server or another UDP service. A connection alone shows nothing about them. */
 
-import { queryName, recordType } from '../../../checks/vip-service/dns/option-types.ts'
-import { httpOptions } from '../../../checks/vip-service/http/options.ts'
-import { serviceOptions } from '../../../checks/vip-service/options.ts'
-import { tcpOptions } from '../../../checks/vip-service/tcp/options.ts'
-import { hexBytes, hexPattern } from '../../../checks/vip-service/udp/option-types.ts'
-import { fix } from '../../../core/action.ts'
-import { formatEndpoint } from '../../../core/endpoint.ts'
-import type { PublicQuestion } from '../../../parsers/keepalived/configuration.ts'
-import { findPublicQuestion } from '../../../parsers/keepalived/public-question.ts'
-import type { KnownChecker } from '../../../parsers/keepalived/without-secrets.ts'
-import type { WhyUnasked } from '../../wire/layout.ts'
+import { fix, formatEndpoint } from '@lvs/checks/core'
+import {
+  hexBytes,
+  hexPattern,
+  httpOptions,
+  queryName,
+  recordType,
+  serviceOptions,
+  tcpOptions,
+} from '@lvs/checks/options'
+import type { PublicQuestion } from '@lvs/checks/parsers'
+import { findPublicQuestion } from '#parsers/keepalived/public-question.ts'
+import type { KnownChecker } from '#parsers/keepalived/without-secrets.ts'
+import type { WhyUnasked } from '#wire/layout.ts'
 import { lacksQuestions, type VirtualService } from '../file/directors.ts'
 import { parseSiteKey } from '../file/service-key.ts'
 import type { Site, SiteOptions, SiteService } from '../file/site.ts'

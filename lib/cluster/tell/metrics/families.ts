@@ -1,4 +1,4 @@
-import { checkFamilies, type Labels, type Sample, stateNumbers } from '../../../core/prometheus.ts'
+import { describeFamilies, type Labels, type Sample, stateNumbers } from '@lvs/plugin/runner'
 import type { Rates } from '../rates.ts'
 
 export const roleNumbers = { stopped: 0, BACKUP: 1, MASTER: 2, FAULT: 3 } as const
@@ -67,7 +67,7 @@ export const families = {
   lvs_real_server_inactive_connections:
     'Its other entries in the table of connections, such as those of UDP.',
   lvs_real_server_connections_total: 'Connections that a real server has received.',
-  ...checkFamilies,
+  ...describeFamilies('lvs_check'),
 } as const
 
 export type ClusterSample = Sample<keyof typeof families>

@@ -1,13 +1,13 @@
 /** A cluster as series for Prometheus. Prometheus sets the label `instance` itself, so no series has it. */
 
-import { splitAddress } from '../../../balancers/tree.ts'
-import { formatEndpoint } from '../../../core/endpoint.ts'
-import { listSamples } from '../../../core/prometheus.ts'
-import { exitCodes } from '../../../core/state.ts'
-import { shorten } from '../../../core/text.ts'
-import { type Cluster, waitForLasting } from '../../model/cluster.ts'
-import { findRole } from '../../model/hosts.ts'
-import type { TrackerState } from '../../wire/answer.ts'
+import { splitAddress } from '@lvs/checks/balancers'
+import { formatEndpoint } from '@lvs/checks/core'
+import { exitCodes } from '@lvs/plugin'
+import { listSamples } from '@lvs/plugin/runner'
+import { shorten } from '@lvs/plugin/text'
+import { type Cluster, waitForLasting } from '#model/cluster.ts'
+import { findRole } from '#model/hosts.ts'
+import type { TrackerState } from '#wire/answer.ts'
 import { rateCertificates } from '../certificates.ts'
 import { listTables, listTakeovers, type Table, type TableServer } from '../measurements.ts'
 import { identify } from '../pager/causes.ts'
@@ -51,7 +51,7 @@ export function listClusterSamples(summary: Summary): ClusterSample[] {
     ...listTreeSamples(cluster),
     ...cluster.results.flatMap(report => {
       const { host, check, target, protocol } = report
-      return listSamples(report, { host, check, target, ...(protocol && { protocol }) })
+      return listSamples('lvs_check', report, { host, check, target, ...(protocol && { protocol }) })
     }),
   ]
   return samples.map(each => ({ ...each, labels: { cluster: cluster.name, ...each.labels } }))

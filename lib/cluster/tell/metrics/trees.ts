@@ -8,11 +8,11 @@ import {
   listServing,
   type Pool,
   type Seen,
-} from '../../../balancers/tree.ts'
-import { sumOf, uniqueBy } from '../../../core/lists.ts'
-import type { Labels } from '../../../core/prometheus.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import type { Branch } from '../../model/parts.ts'
+} from '@lvs/checks/balancers'
+import { sumOf, uniqueBy } from '@lvs/checks/core'
+import type { Labels } from '@lvs/plugin/runner'
+import type { Cluster } from '#model/cluster.ts'
+import type { Branch } from '#model/parts.ts'
 import { indexRates, type RatesOfParts } from '../rates.ts'
 import { type ClusterSample, listKnown, listRateSamples } from './families.ts'
 

@@ -1,11 +1,11 @@
 /** The keys under which the question about redundancy remembers a fault. A new key sends a mail. */
 
-import type { Cluster } from '../../model/cluster.ts'
-import type { Fault } from '../../model/fault.ts'
-import { isOfWebsite, type Problem } from '../../model/problem.ts'
-import { listLostServers } from '../../model/sightings/troubles.ts'
-import { hasTrait, isMistakeInFile } from '../../rules/rule-index.ts'
-import type { Levels } from '../../wire/levels.ts'
+import type { Cluster } from '#model/cluster.ts'
+import type { Fault } from '#model/fault.ts'
+import { isOfWebsite, type Problem } from '#model/problem.ts'
+import { listLostServers } from '#model/sightings/troubles.ts'
+import { hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
+import type { Levels } from '#wire/levels.ts'
 
 /** Before 0.12.0, a drained server had the key of its rule. An open alarm keeps that key, so that an upgrade sends no mail. */
 export function keyOfLoss(server: string, { host, rule }: Problem, notified: Levels): string {

@@ -1,12 +1,12 @@
 /** With --handover, each result carries what its alarms rest on. Icinga 2 copies it to the node that may run the next check. */
 
-import type { Finding } from '../../../core/finding.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import type { ClusterOptions } from '../../site/options/options.ts'
-import { addHandover, packHandover } from '../../wire/handover.ts'
-import type { Question, Sighting } from '../../wire/sightings.ts'
-import { identifyVisit, makeBadTest } from '../../wire/website-answers.ts'
-import type { Visit, WebsiteAnswer } from '../../wire/websites.ts'
+import type { Cluster } from '#model/cluster.ts'
+import type { Finding } from '#rules/findings.ts'
+import type { ClusterOptions } from '#site/options/options.ts'
+import { addHandover, packHandover } from '#wire/handover.ts'
+import type { Question, Sighting } from '#wire/sightings.ts'
+import { identifyVisit, makeBadTest } from '#wire/website-answers.ts'
+import type { Visit, WebsiteAnswer } from '#wire/websites.ts'
 
 /** Adds the line for the next node. A run without a look repeats the last one. */
 export function handOver(finding: Finding, cluster: Cluster, { about, handover }: ClusterOptions): Finding {

@@ -1,11 +1,11 @@
 /** Results that must not change the state. A monitoring host that sees nothing reports that once, through the service Clients. */
-import { type Action, look } from '../../../core/action.ts'
-import { type Finding, state } from '../../../core/finding.ts'
-import { spell } from '../../../core/phrase.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import type { ClusterOptions } from '../../site/options/options.ts'
-import { addHandover } from '../../wire/handover.ts'
-import { type Previous, writeMemory } from '../../wire/memory.ts'
+import { type Action, look } from '@lvs/checks/core'
+import { spell, state } from '@lvs/plugin'
+import type { Cluster } from '#model/cluster.ts'
+import type { Finding } from '#rules/findings.ts'
+import type { ClusterOptions } from '#site/options/options.ts'
+import { addHandover } from '#wire/handover.ts'
+import { type Previous, writeMemory } from '#wire/memory.ts'
 import { beginSentence } from '../words/first-line.ts'
 import { makeRobust } from './mail.ts'
 

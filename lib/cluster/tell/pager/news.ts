@@ -1,7 +1,7 @@
-import { unique } from '../../../core/lists.ts'
-import type { State } from '../../../core/state.ts'
-import { joinLevels, type Levels, weigh } from '../../wire/levels.ts'
-import { alarmCount, type Memory, type Previous } from '../../wire/memory.ts'
+import { unique } from '@lvs/checks/core'
+import type { State } from '@lvs/plugin'
+import { joinLevels, type Levels, weigh } from '#wire/levels.ts'
+import { alarmCount, type Memory, type Previous } from '#wire/memory.ts'
 import type { LevelsByCause } from './causes.ts'
 import { followSharedCauses } from './shared.ts'
 

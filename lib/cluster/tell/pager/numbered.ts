@@ -1,6 +1,7 @@
-import { fix, look } from '../../../core/action.ts'
-import { type Finding, state } from '../../../core/finding.ts'
-import type { Previous } from '../../wire/memory.ts'
+import { fix, look } from '@lvs/checks/core'
+import { state } from '@lvs/plugin'
+import type { Finding } from '#rules/findings.ts'
+import type { Previous } from '#wire/memory.ts'
 import { makeRobust } from './mail.ts'
 
 /** While a numbered service and its main service are OK. It promises nothing: a service is also OK before its first check. */

@@ -1,10 +1,10 @@
 /** The pools of a shared cause fall and recover one by one. That sends no mail, but a fault that stays after the repair does. */
 
-import type { Fault } from '../../model/fault.ts'
-import { findManner } from '../../model/group/shared/losses.ts'
-import { hasTrait } from '../../rules/rule-index.ts'
-import { joinLevels, type Levels, weigh } from '../../wire/levels.ts'
-import type { LostKey } from '../../wire/memory.ts'
+import type { Fault } from '#model/fault.ts'
+import { findManner } from '#model/group/shared/losses.ts'
+import { hasTrait } from '#rules/rule-index.ts'
+import { joinLevels, type Levels, weigh } from '#wire/levels.ts'
+import type { LostKey } from '#wire/memory.ts'
 import { isFault, type LevelsByCause } from './causes.ts'
 
 /** The slowest pool may need so long to follow the first one, down or up. */

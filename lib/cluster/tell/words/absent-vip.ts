@@ -1,8 +1,7 @@
-import { allowAbsent } from '../../../checks/lvs-realserver/service/program.ts'
-import { addLastingSteps, type Hint } from '../../../core/action.ts'
-import { familyOf } from '../../../core/address.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import type { Problem } from '../../model/problem.ts'
+import { addLastingSteps, familyOf, type Hint } from '@lvs/checks/core'
+import { allowAbsent } from '@lvs/checks/helpers'
+import type { Cluster } from '#model/cluster.ts'
+import type { Problem } from '#model/problem.ts'
 
 /** A standby cannot find the files of every program that has failed to start. The holder shows that it listens on the VIP itself. */
 export function adviseOnAbsentVip(

@@ -1,8 +1,7 @@
 /** A mail and `status` have room for only a few lines. This file decides which. `-v` and JSON have them all. */
 
-import { isAside, splitSentences } from '../../../core/fold.ts'
-import { groupAlike } from '../../../core/group-alike.ts'
-import { unique } from '../../../core/lists.ts'
+import { groupAlike, unique } from '@lvs/checks/core'
+import { isAside, splitSentences } from '@lvs/plugin/runner'
 
 /**
  * The kinds of lines, the most important first. Each entry admits one more line of its kind, so that three changes cannot

@@ -1,12 +1,11 @@
-import { splitSentences } from '../../../core/fold.ts'
-import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
-import { unique } from '../../../core/lists.ts'
-import type { RuleId } from '../../../core/rule.ts'
-import { joinWords, plural, shorten, withVerb } from '../../../core/text.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import { describeProblem, nameService } from '../../model/names.ts'
-import { hostsOf, type Problem } from '../../model/problem.ts'
-import type { VirtualService } from '../../wire/layout.ts'
+import { groupAlike, type NonEmpty, unique } from '@lvs/checks/core'
+import { splitSentences } from '@lvs/plugin/runner'
+import { joinWords, plural, shorten, withVerb } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import { describeProblem, nameService } from '#model/names.ts'
+import { hostsOf, type Problem } from '#model/problem.ts'
+import type { RuleId } from '#rules/findings.ts'
+import type { VirtualService } from '#wire/layout.ts'
 
 /** Consequences of one kind, in a few words. */
 export interface Brief {

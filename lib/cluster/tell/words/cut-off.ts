@@ -1,6 +1,6 @@
-import { type Action, elsewhere, look } from '../../../core/action.ts'
-import { joinWords } from '../../../core/text.ts'
-import type { CutOff, SignOfLife } from '../../diagnose/details.ts'
+import { type Action, elsewhere, look } from '@lvs/checks/core'
+import { joinWords } from '@lvs/plugin/text'
+import type { CutOff, SignOfLife } from '#diagnose/details.ts'
 
 /** It replaces the question whether these hosts are running. */
 export function adviseCutOff({ hosts, from, sign }: CutOff, addresses: readonly string[] = []): Action {

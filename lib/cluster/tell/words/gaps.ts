@@ -1,17 +1,14 @@
 /** Sentences about the sources and hosts that a run has not checked. */
 
-import { spellHint } from '../../../core/action.ts'
-import { describeAge } from '../../../core/days.ts'
-import { type Gap, gapLimit, mentionGaps } from '../../../core/gap.ts'
-import { groupAlike } from '../../../core/group-alike.ts'
-import { namesOf, unique } from '../../../core/lists.ts'
-import { count, joinWords, plural } from '../../../core/text.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import { listReplicaGaps } from '../../model/evaluate/replicas.ts'
-import { nameService } from '../../model/names.ts'
-import { listProxyTrees } from '../../model/trees.ts'
-import { suggestQuestion, whyUnasked } from '../../site/plan/questions.ts'
-import type { Origin } from '../../wire/look.ts'
+import { describeAge, groupAlike, namesOf, unique } from '@lvs/checks/core'
+import { type Gap, gapLimit, mentionGaps, spellHint } from '@lvs/plugin'
+import { count, joinWords, plural } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import { listReplicaGaps } from '#model/evaluate/replicas.ts'
+import { nameService } from '#model/names.ts'
+import { listProxyTrees } from '#model/trees.ts'
+import { suggestQuestion, whyUnasked } from '#site/plan/questions.ts'
+import type { Origin } from '#wire/look.ts'
 
 /** Each subject once, with its hosts. */
 function listUnchecked(cluster: Cluster): Gap[] {

@@ -1,9 +1,9 @@
-import { fix } from '../../../core/action.ts'
-import { joinWords, withVerb } from '../../../core/text.ts'
-import { suggestCheck } from '../../../parsers/keepalived/virtual-server/suggest-check.ts'
-import type { CheckGap, Disagreement } from '../../diagnose/details.ts'
-import { nameService } from '../../model/names.ts'
-import { keyForClients } from '../../site/plan/address-index.ts'
+import { fix } from '@lvs/checks/core'
+import { suggestCheck } from '@lvs/checks/parsers'
+import { joinWords, withVerb } from '@lvs/plugin/text'
+import type { CheckGap, Disagreement } from '#diagnose/details.ts'
+import { nameService } from '#model/names.ts'
+import { keyForClients } from '#site/plan/address-index.ts'
 import { makeStep, type NextStep } from './steps.ts'
 
 /** The sentence that follows the cause. */

@@ -1,12 +1,10 @@
 /** Sentences about the services that the directors serve themselves. */
 
-import { isUntested, type Readiness } from '../../../checks/lvs-realserver/on-director/readiness.ts'
-import { groupAlike } from '../../../core/group-alike.ts'
-import { namesOf, unique } from '../../../core/lists.ts'
-import { shortenKey } from '../../../core/service.ts'
-import { joinWords, plural, shorten, withVerb } from '../../../core/text.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import type { Service } from '../../model/parts.ts'
+import { groupAlike, namesOf, shortenKey, unique } from '@lvs/checks/core'
+import { isUntested, type Readiness } from '@lvs/checks/helpers'
+import { joinWords, plural, shorten, withVerb } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import type { Service } from '#model/parts.ts'
 import { type Line, makeLines } from './budget.ts'
 
 /** A standby about which a run cannot tell whether it could serve. */

@@ -1,12 +1,12 @@
 /** Sentences about the next failover of a cluster at rest. */
 
-import { type Action, elsewhere, look, spellHint } from '../../../core/action.ts'
-import type { Gap } from '../../../core/gap.ts'
-import { count } from '../../../core/text.ts'
-import type { RestingOutlook } from '../../diagnose/at-rest.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import type { Weakness } from '../../predict/outlook/outlook.ts'
-import { writeCommandLine } from '../../site/options/command-line.ts'
+import { type Action, elsewhere, look } from '@lvs/checks/core'
+import { type Gap, spellHint } from '@lvs/plugin'
+import { count } from '@lvs/plugin/text'
+import type { RestingOutlook } from '#diagnose/at-rest.ts'
+import type { Cluster } from '#model/cluster.ts'
+import type { Weakness } from '#predict/outlook/outlook.ts'
+import { writeCommandLine } from '#site/options/command-line.ts'
 import { type Line, makeLines } from './budget.ts'
 import { describeGap } from './gaps.ts'
 

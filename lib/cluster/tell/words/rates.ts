@@ -1,13 +1,11 @@
 /** The present traffic in words. */
 
-import { describeWait, describeWindow } from '../../../balancers/traffic/words.ts'
-import type { Pool } from '../../../balancers/tree.ts'
-import { formatCount } from '../../../core/limits.ts'
-import { orderBy, unique } from '../../../core/lists.ts'
-import { shortenKey } from '../../../core/service.ts'
-import { count, plural } from '../../../core/text.ts'
-import type { OwnTree, Parts } from '../../model/parts.ts'
-import { listActiveTrees } from '../../model/traffic.ts'
+import type { Pool } from '@lvs/checks/balancers'
+import { orderBy, shortenKey, unique } from '@lvs/checks/core'
+import { count, formatCount, plural } from '@lvs/plugin/text'
+import { describeWait, describeWindow } from '#balancers/traffic/words.ts'
+import type { OwnTree, Parts } from '#model/parts.ts'
+import { listActiveTrees } from '#model/traffic.ts'
 import { indexSharing, measureTraffic, type Rates } from '../rates.ts'
 
 const mostLines: number = 200

@@ -1,17 +1,11 @@
 /** The sentence and the step for several pools with one cause. */
 
-import { describeDefect } from '../../../balancers/defect.ts'
-import { splitAddress } from '../../../balancers/tree.ts'
-import { type Action, look } from '../../../core/action.ts'
-import { parseAddress } from '../../../core/address.ts'
-import type { NonEmpty } from '../../../core/group-alike.ts'
-import { namesOf } from '../../../core/lists.ts'
-import type { SettingKind } from '../../../core/setting.ts'
-import { quoteWord } from '../../../core/shell-word.ts'
-import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
-import type { Fault, SharedCause } from '../../model/fault.ts'
-import { blamesDirector } from '../../model/group/shared/losses.ts'
-import type { Inquiry } from '../../model/group/suspects/suspects.ts'
+import { describeDefect, splitAddress } from '@lvs/checks/balancers'
+import { type Action, look, type NonEmpty, namesOf, parseAddress, type SettingKind } from '@lvs/checks/core'
+import { count, joinWords, plural, quoteWord, withVerb } from '@lvs/plugin/text'
+import type { Fault, SharedCause } from '#model/fault.ts'
+import { blamesDirector } from '#model/group/shared/losses.ts'
+import type { Inquiry } from '#model/group/suspects/suspects.ts'
 import { makeStep, type NextStep } from './steps.ts'
 
 const nouns: Partial<Record<SettingKind, string>> = {

@@ -1,9 +1,7 @@
-import { type Action, fix, repeatFor } from '../../../core/action.ts'
-import { familyOf } from '../../../core/address.ts'
-import { unique } from '../../../core/lists.ts'
-import { quoteWord } from '../../../core/shell-word.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import type { Fault } from '../../model/fault.ts'
+import { type Action, familyOf, fix, repeatFor, unique } from '@lvs/checks/core'
+import { quoteWord } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import type { Fault } from '#model/fault.ts'
 
 /** Routers and clients keep the MAC of a real server that has answered for a VIP, also after its fix. Returns an action for each holder. */
 export function adviseOnStaleArp(

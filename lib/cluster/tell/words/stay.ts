@@ -1,9 +1,8 @@
-import { type Action, fix, look } from '../../../core/action.ts'
-import { describeAge } from '../../../core/days.ts'
-import { quoteWord } from '../../../core/shell-word.ts'
-import type { Stay } from '../../diagnose/details.ts'
-import type { StayReason } from '../../diagnose/stay/reason.ts'
-import { explainRefusal, explainStay } from '../../predict/stay.ts'
+import { type Action, describeAge, fix, look } from '@lvs/checks/core'
+import { quoteWord } from '@lvs/plugin/text'
+import type { Stay } from '#diagnose/details.ts'
+import type { StayReason } from '#diagnose/stay/reason.ts'
+import { explainRefusal, explainStay } from '#predict/stay.ts'
 import { makeStep, type NextStep } from './steps.ts'
 
 function explain(reason: StayReason, { instance, vip }: Stay): ReturnType<typeof explainStay> {

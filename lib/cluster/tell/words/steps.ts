@@ -1,21 +1,29 @@
-import { spellLog } from '../../../balancers/balancers.ts'
-import { fitToDirectors } from '../../../checks/fit-hints.ts'
-import { showSnat } from '../../../checks/kernel/commands.ts'
-import { type Action, daemon, fix, type Hint, look, mergeHints, spellHint } from '../../../core/action.ts'
-import type { About } from '../../../core/finding.ts'
-import { groupAlike } from '../../../core/group-alike.ts'
-import { namesOf, orderBy, unique } from '../../../core/lists.ts'
-import { shortenKey } from '../../../core/service.ts'
-import { quoteWord } from '../../../core/shell-word.ts'
-import { joinWords, upperFirst } from '../../../core/text.ts'
-import type { CutOff } from '../../diagnose/details.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import type { Fault } from '../../model/fault.ts'
-import { isUnexplained } from '../../model/group/group-faults.ts'
-import { listSockets } from '../../model/names.ts'
-import type { Problem } from '../../model/problem.ts'
-import { lowerFirst } from '../../predict/words.ts'
-import { hasTrait, isMistakeInFile } from '../../rules/rule-index.ts'
+import { spellLog } from '@lvs/checks/balancers'
+import {
+  type About,
+  type Action,
+  daemon,
+  fix,
+  groupAlike,
+  type Hint,
+  look,
+  mergeHints,
+  namesOf,
+  orderBy,
+  shortenKey,
+  unique,
+} from '@lvs/checks/core'
+import { fitToDirectors, showSnat } from '@lvs/checks/shared'
+import { spellHint } from '@lvs/plugin'
+import { joinWords, quoteWord, upperFirst } from '@lvs/plugin/text'
+import type { CutOff } from '#diagnose/details.ts'
+import type { Cluster } from '#model/cluster.ts'
+import type { Fault } from '#model/fault.ts'
+import { isUnexplained } from '#model/group/group-faults.ts'
+import { listSockets } from '#model/names.ts'
+import type { Problem } from '#model/problem.ts'
+import { lowerFirst } from '#predict/words.ts'
+import { hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
 import { adviseOnAbsentVip } from './absent-vip.ts'
 import type { Line } from './budget.ts'
 import { adviseCutOff } from './cut-off.ts'

@@ -1,6 +1,6 @@
-import type { Cluster } from '../../model/cluster.ts'
-import type { Instance } from '../../wire/answer.ts'
-import { logNotes } from '../../wire/write-answer.ts'
+import type { Cluster } from '#model/cluster.ts'
+import type { Instance } from '#wire/answer.ts'
+import { logNotes } from '#wire/write-answer.ts'
 import { failoverMs } from '../measurements.ts'
 import { listEvents } from './timeline.ts'
 

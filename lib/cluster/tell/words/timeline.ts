@@ -1,11 +1,11 @@
-import { describeAge, formatTime } from '../../../core/days.ts'
-import { count, joinWords } from '../../../core/text.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import { listAllChanges } from '../../model/group/suspects/past.ts'
-import type { Director } from '../../model/parts.ts'
-import { describeEdit } from '../../model/settings/words.ts'
-import type { LogEvent } from '../../wire/answer.ts'
-import { logNotes } from '../../wire/write-answer.ts'
+import { describeAge, formatTime } from '@lvs/checks/core'
+import { count, joinWords } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import { listAllChanges } from '#model/group/suspects/past.ts'
+import type { Director } from '#model/parts.ts'
+import { describeEdit } from '#model/settings/words.ts'
+import type { LogEvent } from '#wire/answer.ts'
+import { logNotes } from '#wire/write-answer.ts'
 
 /** What has happened, oldest first. Times are those of this host's clock. */
 export interface Timeline {

@@ -1,23 +1,22 @@
 /** What a verdict about clients rests on. */
 
 import {
+  nameWebsites,
   ownRequests,
   type Stretch,
   sumPresent,
   sumStretches,
   usualLimit,
-} from '../../../balancers/traffic/traffic.ts'
-import { describeWindow } from '../../../balancers/traffic/words.ts'
-import { nameWebsites } from '../../../balancers/tree.ts'
-import { formatCount } from '../../../core/limits.ts'
-import { sumOf, unique } from '../../../core/lists.ts'
-import { joinWords, plural } from '../../../core/text.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import { listUnseenServers, measureSilence } from '../../model/evidence/clients.ts'
-import type { Parts, Service } from '../../model/parts.ts'
-import { listAsked } from '../../model/services.ts'
-import { joinSeen, listActiveTrees, listPoolTraffic, listSeen, type Seen } from '../../model/traffic.ts'
-import { onlyRedirects } from '../../model/weigh/claim.ts'
+} from '@lvs/checks/balancers'
+import { sumOf, unique } from '@lvs/checks/core'
+import { formatCount, joinWords, plural } from '@lvs/plugin/text'
+import { describeWindow } from '#balancers/traffic/words.ts'
+import type { Cluster } from '#model/cluster.ts'
+import { listUnseenServers, measureSilence } from '#model/evidence/clients.ts'
+import type { Parts, Service } from '#model/parts.ts'
+import { listAsked } from '#model/services.ts'
+import { joinSeen, listActiveTrees, listPoolTraffic, listSeen, type Seen } from '#model/traffic.ts'
+import { onlyRedirects } from '#model/weigh/claim.ts'
 import { listTargets } from './clients.ts'
 
 /**

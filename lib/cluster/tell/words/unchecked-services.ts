@@ -1,11 +1,8 @@
 /** Sentences for a run that knows VIPs, but no service behind them. */
 
-import { formatEndpoint } from '../../../core/endpoint.ts'
-import { unique } from '../../../core/lists.ts'
-import { shortenKey } from '../../../core/service.ts'
-import { quoteWord } from '../../../core/shell-word.ts'
-import { joinWords, plural, withVerb } from '../../../core/text.ts'
-import type { Cluster } from '../../model/cluster.ts'
+import { formatEndpoint, shortenKey, unique } from '@lvs/checks/core'
+import { joinWords, plural, quoteWord, withVerb } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
 
 function lacksServices({ directors, vips, services, results, isOnlyConfiguration }: Cluster): boolean {
   return (

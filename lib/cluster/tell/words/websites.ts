@@ -1,16 +1,12 @@
 /** Sentences about the websites that a look has asked, and about those that it has not. */
 
-import { describeAge } from '../../../core/days.ts'
-import { groupAlike } from '../../../core/group-alike.ts'
-import { formatCount, limits } from '../../../core/limits.ts'
-import { namesOf, unique } from '../../../core/lists.ts'
-import { shortenKey } from '../../../core/service.ts'
-import { count, joinWords, plural } from '../../../core/text.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import { describeFailure, nameVisit } from '../../model/evaluate/websites.ts'
-import { type Claim, findClaim } from '../../model/weigh/claim.ts'
-import { findLoss, ratePage } from '../../wire/website-answers.ts'
-import type { SkippedWebsite, Visit } from '../../wire/websites.ts'
+import { describeAge, groupAlike, limits, namesOf, shortenKey, unique } from '@lvs/checks/core'
+import { count, formatCount, joinWords, plural } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import { describeFailure, nameVisit } from '#model/evaluate/websites.ts'
+import { type Claim, findClaim } from '#model/weigh/claim.ts'
+import { findLoss, ratePage } from '#wire/website-answers.ts'
+import type { SkippedWebsite, Visit } from '#wire/websites.ts'
 import { type Line, makeLines } from './budget.ts'
 
 const giveUrl: string = 'To check one, list its name under websites in the site file'

@@ -1,7 +1,6 @@
+import { address, configurationSchema, list, path, port, type TypeOf, word } from '@lvs/checks/parsers'
 import * as z from 'zod'
-import { address, configurationSchema, path, port, word } from '../../../parsers/keepalived/configuration.ts'
-import { list, type TypeOf } from '../../../parsers/schema.ts'
-import type { Outline } from '../../../simulation/reload/outline.ts'
+import type { Outline } from '#simulation/reload/outline.ts'
 import { actions, flag, lenient, managerSchema, text } from '../fields.ts'
 import { mostListed } from './most-listed.ts'
 

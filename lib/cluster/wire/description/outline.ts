@@ -1,7 +1,6 @@
+import { list, word } from '@lvs/checks/parsers'
 import * as z from 'zod'
-import { word } from '../../../parsers/keepalived/configuration.ts'
-import { list } from '../../../parsers/schema.ts'
-import type { Outline, Outlined } from '../../../simulation/reload/outline.ts'
+import type { Outline, Outlined } from '#simulation/reload/outline.ts'
 import { pack, unpack } from './pack.ts'
 
 /** All of it, and without the virtual servers, which need most of the space. */

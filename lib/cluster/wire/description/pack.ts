@@ -1,8 +1,7 @@
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
-import { formatCount, formatSize } from '../../../core/limits.ts'
-import type { Mark } from '../../../core/mark.ts'
-import { path } from '../../../parsers/keepalived/configuration.ts'
-import { list } from '../../../parsers/schema.ts'
+import type { Mark } from '@lvs/checks/core'
+import { list, path } from '@lvs/checks/parsers'
+import { formatCount, formatSize } from '@lvs/plugin/text'
 
 /** Enough for 20,000 real servers with a health check each. */
 const limits = { bytes: 8_000_000, objects: 200_000 }

@@ -1,14 +1,17 @@
 /** A configuration travels in three packed parts, so that a large one can go without the two that only predictions need. */
-import * as z from 'zod'
-import { listTrackers } from '../../../parsers/keepalived/candidate.ts'
+
 import {
   balancing,
   candidate,
   configurationSchema,
   type DescribedModel,
   elections,
-} from '../../../parsers/keepalived/configuration.ts'
-import { keepDeclared, list, type TypeOf } from '../../../parsers/schema.ts'
+  keepDeclared,
+  list,
+  listTrackers,
+  type TypeOf,
+} from '@lvs/checks/parsers'
+import * as z from 'zod'
 import { pack, packBlocks, unpack, unpackBlocks } from './pack.ts'
 
 export const packedParts = z.object({

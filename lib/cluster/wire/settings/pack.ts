@@ -1,13 +1,14 @@
 /** Settings and changes as compressed rows of text. Each text is a valid row, so they need no schema. A later version may add columns. */
-import type { SettingDifference } from '../../../core/compare-settings.ts'
-import { limits } from '../../../core/limits.ts'
+
 import {
+  limits,
   omission,
   type Setting,
   type SettingKind,
   settingKinds,
   withChecksum,
-} from '../../../core/setting.ts'
+} from '@lvs/checks/core'
+import type { SettingDifference } from '#parsers/settings/compare.ts'
 
 /** A difference in one section. */
 export interface SectionDifference extends SettingDifference {

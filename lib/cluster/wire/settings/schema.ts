@@ -1,7 +1,9 @@
 /** The settings of a host, and their past. Most looks only need to know that they are the same, so they stay packed. */
+
+import { settingKinds } from '@lvs/checks/core'
+import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
-import { settingKinds } from '../../../core/setting.ts'
-import { name, type TypeOf, text, time } from '../fields.ts'
+import { name, text, time } from '../fields.ts'
 
 const packed = z.string().max(1_000_000)
 

@@ -1,7 +1,7 @@
+import { failure, success } from '../../../../lib/checks/probe/outcome.ts'
+import type { Probes } from '../../../../lib/checks/probe/probes.ts'
 import { clusterRules } from '../../../../lib/cluster/rules/cluster.ts'
 import { writeReceipt } from '../../../../lib/cluster/wire/memory.ts'
-import { failure, success } from '../../../../lib/probe/outcome.ts'
-import type { Probes } from '../../../../lib/probe/probes.ts'
 import {
   balancing,
   type Director,
@@ -10,7 +10,7 @@ import {
   siteFile,
   stopped,
   tracking,
-} from '../../lvs-failover/cluster.ts'
+} from '../../../cluster/lvs-failover/cluster.ts'
 import { troubled } from './host-scenes.ts'
 import type { World } from './observe.ts'
 import type { Scene } from './search.ts'

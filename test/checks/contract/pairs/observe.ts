@@ -1,8 +1,9 @@
 import { vi } from 'vitest'
-import { group, state } from '../../../../lib/core/finding.ts'
-import type { RuleId } from '../../../../lib/core/rule.ts'
-import type { Probes } from '../../../../lib/probe/probes.ts'
-import { type Call, runCall } from '../../../../lib/runtime/run.ts'
+import type { RuleId } from '../../../../lib/checks/findings.ts'
+import type { Probes } from '../../../../lib/checks/probe/probes.ts'
+import type { Call } from '../../../../lib/checks/runtime/check.ts'
+import { group, state } from '../../../../lib/plugin/result/finding.ts'
+import { runCall } from '../../../../lib/plugin/run/run.ts'
 
 /** Makes the probes for one run. They pass to `record` what the world can notice of each question. */
 export type World = (record: (...question: unknown[]) => void) => Probes

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import type { AnyMode } from '../../../../lib/runtime/check.ts'
+import type { AnyMode } from '../../../../lib/checks/runtime/check.ts'
 import { type Variant, variants } from '../../../support/contract.ts'
 import { clusterScenes } from './cluster-scenes.ts'
 import { hostScenes } from './host-scenes.ts'

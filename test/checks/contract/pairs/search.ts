@@ -1,8 +1,9 @@
 import { hash } from 'node:crypto'
+import type { Call } from '../../../../lib/checks/runtime/check.ts'
 import { writeOption } from '../../../../lib/cluster/site/options/call.ts'
-import { findIdle } from '../../../../lib/runtime/cli/idle.ts'
-import type { Option } from '../../../../lib/runtime/cli/option.ts'
-import { type Call, idleOf, readCall } from '../../../../lib/runtime/run.ts'
+import { findIdle } from '../../../../lib/plugin/options/idle.ts'
+import type { Option } from '../../../../lib/plugin/options/option.ts'
+import { idleOf, readCall } from '../../../../lib/plugin/run/call.ts'
 import type { Variant } from '../../../support/contract.ts'
 import { firstRuleOf, observe, type World } from './observe.ts'
 

@@ -1,6 +1,6 @@
-import type { State } from '../../../../lib/core/state.ts'
-import type { ConfigFiles } from '../../../../lib/parsers/keepalived/sources.ts'
-import { success } from '../../../../lib/probe/outcome.ts'
+import type { ConfigFiles } from '../../../../lib/checks/parsers/keepalived/sources.ts'
+import { success } from '../../../../lib/checks/probe/outcome.ts'
+import type { State } from '../../../../lib/plugin/result/state.ts'
 import { configFiles, mainPath, probesOf } from '../../../support/keepalived-config.ts'
 import type { Scenario } from '../../../support/scenario.ts'
 

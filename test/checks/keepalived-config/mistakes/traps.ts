@@ -1,4 +1,4 @@
-import { success } from '../../../../lib/probe/outcome.ts'
+import { success } from '../../../../lib/checks/probe/outcome.ts'
 import {
   configFiles,
   inInstance,

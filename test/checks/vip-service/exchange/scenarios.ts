@@ -1,6 +1,6 @@
+import type { Condition } from '../../../../lib/checks/parsers/exchange/condition.ts'
+import type { Protocol, Standing } from '../../../../lib/checks/parsers/exchange/standing.ts'
 import type { TcpAttempt } from '../../../../lib/checks/vip-service/facts.ts'
-import type { Condition } from '../../../../lib/parsers/exchange/condition.ts'
-import type { Protocol, Standing } from '../../../../lib/parsers/exchange/standing.ts'
 import type { Scenario, Scenarios } from '../../../support/scenario.ts'
 import { greeting, status, vip } from '../attempts.ts'
 

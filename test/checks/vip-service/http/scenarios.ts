@@ -1,6 +1,6 @@
+import { look } from '../../../../lib/checks/core/action.ts'
+import { failure } from '../../../../lib/checks/probe/outcome.ts'
 import type { HttpAttempt, Searched } from '../../../../lib/checks/vip-service/facts.ts'
-import { look } from '../../../../lib/core/action.ts'
-import { failure } from '../../../../lib/probe/outcome.ts'
 import type { Scenario, Scenarios } from '../../../support/scenario.ts'
 import { connection, page, refused, secured, status, trouble, vip } from '../attempts.ts'
 

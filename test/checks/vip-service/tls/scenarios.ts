@@ -1,4 +1,4 @@
-import type { TlsFacts } from '../../../../lib/probe/net/connection-facts.ts'
+import type { TlsFacts } from '../../../../lib/checks/probe/net/connection-facts.ts'
 import type { Scenario, Scenarios } from '../../../support/scenario.ts'
 import { page, secured } from '../attempts.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { exchange } from '../../../../lib/probe/net/udp-exchange.ts'
+import { exchange } from '../../../../lib/checks/probe/net/udp-exchange.ts'
 import { within } from '../../../support/deadline.ts'
 import { makeFolder } from '../../../support/temporary.ts'
 import { startUdp, type UdpBehaviour } from '../../../support/udp-server.ts'

@@ -1,7 +1,7 @@
+import type { FirstHop } from '../../../../lib/checks/probe/host/first-hop.ts'
+import { failure } from '../../../../lib/checks/probe/outcome.ts'
 import type { UdpAttempt, UdpFacts } from '../../../../lib/checks/vip-service/udp/facts.ts'
-import { parseRange } from '../../../../lib/core/range.ts'
-import type { FirstHop } from '../../../../lib/probe/host/first-hop.ts'
-import { failure } from '../../../../lib/probe/outcome.ts'
+import { parseRange } from '../../../../lib/plugin/result/range.ts'
 import type { Scenario, Scenarios } from '../../../support/scenario.ts'
 import { vip } from '../attempts.ts'
 

@@ -1,5 +1,5 @@
+import type { FirstHop } from '../../../../lib/checks/probe/host/first-hop.ts'
 import type { OwnVip } from '../../../../lib/checks/vip-service/facts.ts'
-import type { FirstHop } from '../../../../lib/probe/host/first-hop.ts'
 import type { Scenario, Scenarios } from '../../../support/scenario.ts'
 import { firstHops } from '../../vip-ping/first-hops.ts'
 import { page, refused, trouble, vip } from '../attempts.ts'

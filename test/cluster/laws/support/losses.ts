@@ -1,7 +1,7 @@
 /** The ways in which a run loses a source. Each leaves the trace that the real loss does. */
 
-import type { SourceReport } from '../../../../lib/balancers/source.ts'
-import type { Traffic } from '../../../../lib/balancers/traffic/traffic.ts'
+import type { SourceReport } from '../../../../lib/checks/balancers/source.ts'
+import type { Traffic } from '../../../../lib/checks/balancers/traffic/traffic.ts'
 import { undescribed } from '../../../../lib/cluster/site/file/directors.ts'
 import type { Report, TrackerState, View } from '../../../../lib/cluster/wire/answer.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/look.ts'

@@ -1,8 +1,9 @@
+import type { Action } from '../../../../lib/checks/core/action.ts'
+import type { About } from '../../../../lib/checks/core/finding.ts'
+import type { Finding } from '../../../../lib/cluster/rules/findings.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/look.ts'
-import type { Action } from '../../../../lib/core/action.ts'
-import type { About, Finding } from '../../../../lib/core/finding.ts'
-import { spell } from '../../../../lib/core/phrase.ts'
-import type { State } from '../../../../lib/core/state.ts'
+import { spell } from '../../../../lib/plugin/result/phrase.ts'
+import type { State } from '../../../../lib/plugin/result/state.ts'
 import { Views } from '../../agreement/views.ts'
 
 export interface JsonProblem {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
+import type { CheckedVip } from '../../../../lib/checks/core/observed.ts'
+import { failure, success } from '../../../../lib/checks/probe/outcome.ts'
 import type { Report } from '../../../../lib/cluster/wire/answer.ts'
-import type { CheckedVip } from '../../../../lib/core/observed.ts'
-import { failure, success } from '../../../../lib/probe/outcome.ts'
-import { fromFiles, instance, pair, virtualServer } from '../../../commands/what-if/support.ts'
+import { fromFiles, instance, pair, virtualServer } from '../../commands/what-if/support.ts'
 import {
   add,
   type Change,

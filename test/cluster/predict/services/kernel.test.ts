@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
+import type { Link } from '../../../../lib/checks/simulation/situation.ts'
 import { predictFailure } from '../../../../lib/cluster/predict/failures.ts'
 import { stateOf } from '../../../../lib/cluster/predict/prediction.ts'
 import { predictServerFailure } from '../../../../lib/cluster/predict/services/server.ts'
-import type { Link } from '../../../../lib/simulation/situation.ts'
 import {
   fromFiles,
   instance,
   pair,
   script,
   virtualServer as writeServer,
-} from '../../../commands/what-if/support.ts'
+} from '../../commands/what-if/support.ts'
 import { findHost, makePair, type Side, spell, virtualServer, web1, web2, web3 } from './pair.ts'
 
 const each = (lines: string) => ({ [web1]: lines, [web2]: lines, [web3]: lines })

@@ -1,6 +1,6 @@
 /** Mutations of the files and the limits of the programs that run on a host. */
 import { basename } from 'node:path'
-import { quoteWord } from '../../../../lib/core/shell-word.ts'
+import { quoteWord } from '../../../../lib/plugin/text/shell-word.ts'
 import type { Daemon } from '../../topologies/shop/testbed.ts'
 import type { Kind, Mutation } from '../change.ts'
 import { varyWord } from './values.ts'

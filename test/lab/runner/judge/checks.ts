@@ -1,5 +1,7 @@
 /** Compares the answers of the single checks with `alarms` and `quiet`. */
-import { type PublishedFinding, renderJson } from '../../../../lib/core/render.ts'
+
+import { renderJson } from '../../../../lib/plugin/output/render.ts'
+import type { PublishedFinding } from '../../../support/published.ts'
 import { readVerdict } from '../../../support/verdict.ts'
 import { showFinding } from '../answers.ts'
 import type { Answer, Recording } from '../recordings.ts'

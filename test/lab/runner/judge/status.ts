@@ -1,12 +1,13 @@
 /** Compares the answer of `lvs-checks status` for one look with a scenario. */
+
+import { check } from '../../../../lib/cluster/checks/lvs-cluster.ts'
+import { makeStatus } from '../../../../lib/cluster/commands/status/output/status.ts'
+import { renderStatus } from '../../../../lib/cluster/commands/status/output/text.ts'
 import type { Fault } from '../../../../lib/cluster/model/fault.ts'
 import type { Problem } from '../../../../lib/cluster/model/problem.ts'
 import type { Summary } from '../../../../lib/cluster/tell/summary.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/look.ts'
-import { makeStatus } from '../../../../lib/commands/status/output/status.ts'
-import { renderStatus } from '../../../../lib/commands/status/output/text.ts'
-import { readCall } from '../../../../lib/runtime/run.ts'
-import { check } from '../../../../plugins/check_lvs_cluster.ts'
+import { readCall } from '../../../../lib/plugin/run/call.ts'
 import { withModel } from '../../../cluster/diagnose.ts'
 import type { Clients } from '../recordings.ts'
 import { type Cause, type Expected, listChoices, type Scenario } from '../scenario.ts'

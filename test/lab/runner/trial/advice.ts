@@ -1,9 +1,9 @@
 /** The commands that `what-if` advises for a healthy cluster. `status` repeats the urgent ones. */
 
+import type { Action } from '../../../../lib/checks/core/action.ts'
 import { makeStep } from '../../../../lib/cluster/tell/words/steps.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/look.ts'
 import { writeSavedLook } from '../../../../lib/cluster/wire/saved-look.ts'
-import type { Action } from '../../../../lib/core/action.ts'
 import { askWhatIf } from '../answers.ts'
 import { isFix, listTasks, type Names, type Task } from '../follow.ts'
 import type { Topology } from '../topology.ts'

@@ -1,6 +1,7 @@
 /** The advice of check_keepalived_config is in words. A trial edits the named line as they say. */
-import { type Finding, statementsOf } from '../../../../lib/core/finding.ts'
-import { quoteWord } from '../../../../lib/core/shell-word.ts'
+import type { Finding } from '../../../../lib/cluster/rules/findings.ts'
+import { statementsOf } from '../../../../lib/plugin/result/finding.ts'
+import { quoteWord } from '../../../../lib/plugin/text/shell-word.ts'
 import type { Console, Task } from '../follow.ts'
 
 /** Scripts of sed. LINE is the line that the advice names. */

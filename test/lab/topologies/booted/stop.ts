@@ -1,6 +1,7 @@
 /** Follows the steps that `what-if --stop` prints, as a user would. */
+
 import type { Step } from '../../../../lib/cluster/predict/prediction.ts'
-import { spellAction } from '../../../../lib/core/action.ts'
+import { spellAction } from '../../../../lib/plugin/result/action.ts'
 import { until } from '../../../support/until.ts'
 import { findHosts, type Names } from '../../runner/follow.ts'
 import type { Stop } from '../../runner/recordings.ts'

@@ -1,7 +1,7 @@
 /** The cluster with every kind of virtual server: two directors with IPVS, five real servers and an unknown host, in one guest. */
 import { availableParallelism } from 'node:os'
+import { Turns } from '../../../../lib/checks/probe/turns.ts'
 import { findRule } from '../../../../lib/cluster/rules/rule-index.ts'
-import { Turns } from '../../../../lib/probe/turns.ts'
 import { ask, readVerdict } from '../../../support/verdict.ts'
 import { bootGuest } from '../../machine/guest.ts'
 import { takePulse } from '../../machine/pulse.ts'

@@ -1,10 +1,11 @@
 /** Sets the monitoring up as the guide does, and asks it. */
+
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { readerUser } from '../../../../lib/core/door.ts'
-import type { PublishedFinding } from '../../../../lib/core/render.ts'
-import { splitWords } from '../../../../lib/core/shell-word.ts'
-import { parseNrpeConfig } from '../../../../lib/parsers/host/nrpe-config.ts'
+import { readerUser } from '../../../../lib/checks/core/door.ts'
+import { parseNrpeConfig } from '../../../../lib/cluster/parsers/host/nrpe-config.ts'
+import { splitWords } from '../../../../lib/plugin/text/shell-word.ts'
+import type { PublishedFinding } from '../../../support/published.ts'
 import type { Answer, User } from '../../runner/recordings.ts'
 import { shell, write } from '../lvs/cluster.ts'
 import { configFile } from '../lvs/network.ts'

@@ -1,5 +1,5 @@
 /** A shape of LVS in a guest, with steady clients. The monitoring follows the guide, and uses the built program. */
-import { Turns } from '../../../../lib/probe/turns.ts'
+import { Turns } from '../../../../lib/checks/probe/turns.ts'
 import { bootGuest, type Guest } from '../../machine/guest.ts'
 import { openLook } from '../../runner/look-files.ts'
 import type { Answer, Clients, Looks, Recording, User } from '../../runner/recordings.ts'

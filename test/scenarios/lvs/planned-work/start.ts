@@ -10,8 +10,7 @@ import {
 import { servicesByVip } from '../../../lab/topologies/lvs/failover.ts'
 import { directors } from '../../../lab/topologies/lvs/network.ts'
 import { type LvsScenario, lvs } from '../../../lab/topologies/lvs/topology.ts'
-import type { WatchName } from '../../../lab/topologies/lvs/watches.ts'
-import { watchNames } from '../../../lab/topologies/lvs/watches.ts'
+import { type WatchName, watchNames } from '../../../lab/topologies/lvs/watches.ts'
 
 const servers = ['r1', 'r2', 'r3', 'r4', 'n1'] as const
 

@@ -1,4 +1,4 @@
-import { count } from '../../../../lib/core/text.ts'
+import { count } from '../../../../lib/plugin/text/text.ts'
 import { endClients, startClients } from '../../../lab/operations/clients.ts'
 import { settle } from '../../../lab/topologies/lvs/cluster.ts'
 import { addressOf, directors } from '../../../lab/topologies/lvs/network.ts'

@@ -1,5 +1,5 @@
 import { posix } from 'node:path'
-import type { State } from '../../../../lib/core/state.ts'
+import type { State } from '../../../../lib/plugin/result/state.ts'
 import { type Listed, loadFile } from '../../../lab/runner/catalog.ts'
 import type { Scenarios } from '../../../lab/runner/scenario.ts'
 import type { Cluster } from '../../../lab/topologies/lvs/cluster.ts'

@@ -1,7 +1,7 @@
-import { fix, type Hint, splitWarning } from '../../../../core/action.ts'
-import { plural } from '../../../../core/text.ts'
-import type { TableService } from '../../../../parsers/ipvs/table.ts'
-import { removeService } from '../../../ipvs-commands.ts'
+import { plural } from '@lvs/plugin/text'
+import { fix, type Hint, splitWarning } from '#core/action.ts'
+import type { TableService } from '#parsers/ipvs/table.ts'
+import { removeService } from '#shared/ipvs-commands.ts'
 import type { ServiceDrift } from '../../compare/compare.ts'
 import { adviseReload, adviseReloadOrUndo, commandLimit } from '../../undo.ts'
 

@@ -1,11 +1,11 @@
-import { elsewhere, fix, look } from '../../../../core/action.ts'
-import { familyOf } from '../../../../core/address.ts'
-import { joinWords } from '../../../../core/text.ts'
-import type { Neighbour } from '../../../../parsers/host/neighbour.ts'
-import { type Deadline, remaining } from '../../../../probe/deadline.ts'
-import type { Verdict } from '../../../../probe/host/health/verdict.ts'
-import { readNeighbours } from '../../../../probe/host/neighbours.ts'
-import type { Probes } from '../../../../probe/probes.ts'
+import { type Deadline, remaining } from '@lvs/plugin'
+import { joinWords } from '@lvs/plugin/text'
+import { elsewhere, fix, look } from '#core/action.ts'
+import { familyOf } from '#core/address.ts'
+import type { Neighbour } from '#parsers/host/neighbour.ts'
+import type { Verdict } from '#probe/host/health/verdict.ts'
+import { readNeighbours } from '#probe/host/neighbours.ts'
+import type { Probes } from '#probe/probes.ts'
 import { type CheckAnswer, failsWith, isUnreached } from './contradiction.ts'
 
 /** Who answers for the address of a real server that fails. */
@@ -53,7 +53,7 @@ export async function findOwners(
   // If the address is silent on another interface, a route may lead there.
   const lost = new Set(neighbours.value.flatMap(({ address, mac }) => (mac === undefined ? [address] : [])))
   const known = neighbours.value.filter(({ address }) => doubtful.has(address) && !lost.has(address))
-  const { askWhoAnswers } = await import('../../../../probe/host/first-hop.ts')
+  const { askWhoAnswers } = await import('#probe/host/first-hop.ts')
   const canAsk = known.length <= limit && remaining(deadline) > needed
   const asked = (canAsk ? known : []).map(async (neighbour): Promise<[string, AddressOwner][]> => {
     const { address } = neighbour

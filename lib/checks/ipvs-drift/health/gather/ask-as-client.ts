@@ -1,7 +1,7 @@
-import type { Checker, Page } from '../../../../parsers/keepalived/model.ts'
-import { type Deadline, remaining } from '../../../../probe/deadline.ts'
-import type { FailedVerdict } from '../../../../probe/host/health/verdict.ts'
-import type { Probes } from '../../../../probe/probes.ts'
+import { type Deadline, remaining } from '@lvs/plugin'
+import type { Checker, Page } from '#parsers/keepalived/model.ts'
+import type { FailedVerdict } from '#probe/host/health/verdict.ts'
+import type { Probes } from '#probe/probes.ts'
 import { type CheckDifference, type ClientFact, hasOtherRole } from '../../facts.ts'
 import { type CheckCandidate, keyOf } from './choose-checks.ts'
 import type { CheckAnswer } from './contradiction.ts'
@@ -34,7 +34,7 @@ export async function askAsClient(
   const distinct = [...new Map(failed.map(each => [keyOfClient(each.candidate), each]))].slice(0, limit)
   const left = remaining(deadline) / 1000 - reserve
   if (distinct.length === 0 || left < 1) return new Map()
-  const { repeatCheck } = await import('../../../../probe/host/health/repeat.ts')
+  const { repeatCheck } = await import('#probe/host/health/repeat.ts')
   const found = distinct.map(async ([key, answer]): Promise<[string, ClientFact | undefined]> => {
     const trials = listTrials(answer).map(async changes => {
       const checker = changes.reduce((changed, [, apply]) => apply(changed), answer.candidate.checker)
@@ -149,7 +149,7 @@ export async function examineStandby(
   if (isUp || served === undefined || !hasOtherRole({ ...candidate, verdict })) return answer
   if (port === undefined && elsewhere === undefined) return answer
   if (remaining(deadline) / 1000 < patience + reserve) return answer
-  const { repeatCheck } = await import('../../../../probe/host/health/repeat.ts')
+  const { repeatCheck } = await import('#probe/host/health/repeat.ts')
   const checker = { ...candidate.checker, ...served, type: 'TCP_CHECK', question: undefined } as const
   const connection = await repeatCheck(checker, patience, probes, deadline)
   if (connection.result !== 'failed') return answer

@@ -1,7 +1,7 @@
-import { formatEndpoint } from '../../../../core/endpoint.ts'
-import { formatService } from '../../../../core/service.ts'
-import type { Checker } from '../../../../parsers/keepalived/model.ts'
-import { asksForActiveVault, findAskedRole } from '../../../../parsers/role.ts'
+import { formatEndpoint } from '#core/endpoint.ts'
+import { formatService } from '#core/service.ts'
+import type { Checker } from '#parsers/keepalived/model.ts'
+import { asksForActiveVault, findAskedRole } from '#parsers/role.ts'
 import { isFailed, type ServerPair, type ServiceDrift } from '../../compare/compare.ts'
 import type { HealthFact } from '../../facts.ts'
 

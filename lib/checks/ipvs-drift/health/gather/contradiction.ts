@@ -1,4 +1,4 @@
-import type { FailedVerdict, Verdict } from '../../../../probe/host/health/verdict.ts'
+import type { FailedVerdict, Verdict } from '#probe/host/health/verdict.ts'
 import type { CheckCandidate } from './choose-checks.ts'
 
 /** A health check that was repeated. */

@@ -1,10 +1,10 @@
-import { groupAlike } from '../../../../core/group-alike.ts'
-import { formatService } from '../../../../core/service.ts'
-import { type Deadline, remaining } from '../../../../probe/deadline.ts'
-import type { Verdict } from '../../../../probe/host/health/verdict.ts'
-import { readNetwork } from '../../../../probe/host/processes.ts'
-import { pause } from '../../../../probe/pause.ts'
-import type { Probes } from '../../../../probe/probes.ts'
+import { type Deadline, remaining } from '@lvs/plugin'
+import { groupAlike } from '#core/group-alike.ts'
+import { formatService } from '#core/service.ts'
+import type { Verdict } from '#probe/host/health/verdict.ts'
+import { readNetwork } from '#probe/host/processes.ts'
+import { pause } from '#probe/pause.ts'
+import type { Probes } from '#probe/probes.ts'
 import { compareFacts, listServers } from '../../compare/compare.ts'
 import type { DriftFacts, HealthFact } from '../../facts.ts'
 import { type DriftOptions, isSelected } from '../../options.ts'
@@ -127,7 +127,7 @@ async function ask(
 ): Promise<CheckAnswer[]> {
   const left = (remaining(deadline) - reserve) / 1000
   if (candidates.length === 0 || left <= 0) return []
-  const { repeatCheck } = await import('../../../../probe/host/health/repeat.ts')
+  const { repeatCheck } = await import('#probe/host/health/repeat.ts')
   const repeat = async ({ checker, isUp }: CheckCandidate, seconds: number) => {
     const began = deadline.elapsed()
     const verdict = await repeatCheck(checker, seconds, probes, deadline)

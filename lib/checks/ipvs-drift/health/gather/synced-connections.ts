@@ -1,8 +1,8 @@
-import { type Connection, formatPlace, keyOf } from '../../../../parsers/ipvs/connections.ts'
-import { type Deadline, remaining } from '../../../../probe/deadline.ts'
-import { readConnections } from '../../../../probe/host/ipvs.ts'
-import { pause } from '../../../../probe/pause.ts'
-import type { Probes } from '../../../../probe/probes.ts'
+import { type Deadline, remaining } from '@lvs/plugin'
+import { type Connection, formatPlace, keyOf } from '#parsers/ipvs/connections.ts'
+import { readConnections } from '#probe/host/ipvs.ts'
+import { pause } from '#probe/pause.ts'
+import type { Probes } from '#probe/probes.ts'
 import type { CheckCandidate } from './choose-checks.ts'
 import { type CheckAnswer, isUnreached } from './contradiction.ts'
 

@@ -1,16 +1,10 @@
-import { parseEndpoint } from '../../../../core/endpoint.ts'
-import { groupAlike } from '../../../../core/group-alike.ts'
-import {
-  joinPhrases,
-  listPhrases,
-  type Phrase,
-  say,
-  thisDirector,
-  thisHost,
-} from '../../../../core/phrase.ts'
-import { formatService } from '../../../../core/service.ts'
-import { count, plural } from '../../../../core/text.ts'
-import { type FailedVerdict, type FailureCause, isProven } from '../../../../probe/host/health/verdict.ts'
+import { joinPhrases, type Phrase, say } from '@lvs/plugin'
+import { count, plural } from '@lvs/plugin/text'
+import { parseEndpoint } from '#core/endpoint.ts'
+import { groupAlike } from '#core/group-alike.ts'
+import { listPhrases, thisDirector, thisHost } from '#core/phrase.ts'
+import { formatService } from '#core/service.ts'
+import { type FailedVerdict, type FailureCause, isProven } from '#probe/host/health/verdict.ts'
 import { hasQuorum, isFailed, type ServerPair, type ServiceDrift } from '../../compare/compare.ts'
 import { type HealthFact, hasOtherRole } from '../../facts.ts'
 import { nameServers } from '../../names.ts'

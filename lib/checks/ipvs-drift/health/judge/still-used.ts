@@ -1,7 +1,8 @@
-import { daemon, fix, look, runAfter } from '../../../../core/action.ts'
-import type { Finding } from '../../../../core/finding.ts'
-import { groupAlike } from '../../../../core/group-alike.ts'
-import { hostAt, listPhrases, type Phrase, say } from '../../../../core/phrase.ts'
+import { type Phrase, say } from '@lvs/plugin'
+import { daemon, fix, look, runAfter } from '#core/action.ts'
+import { groupAlike } from '#core/group-alike.ts'
+import { hostAt, listPhrases } from '#core/phrase.ts'
+import type { Finding } from '#findings.ts'
 import {
   listServers,
   type ServerInService,

@@ -1,24 +1,24 @@
-import { fix, orElse } from '../../../../core/action.ts'
-import { formatService } from '../../../../core/service.ts'
-import { quoteWord } from '../../../../core/shell-word.ts'
-import { parseDaemons, parseThresholds, parseTimeouts } from '../../../../parsers/ipvs/limits.ts'
-import type { Table, TableService } from '../../../../parsers/ipvs/table.ts'
-import { type Deadline, withinSeconds } from '../../../../probe/deadline.ts'
+import { type Deadline, withinSeconds } from '@lvs/plugin'
+import { quoteWord } from '@lvs/plugin/text'
+import { fix, orElse } from '#core/action.ts'
+import { formatService } from '#core/service.ts'
+import { parseDaemons, parseThresholds, parseTimeouts } from '#parsers/ipvs/limits.ts'
+import type { Table, TableService } from '#parsers/ipvs/table.ts'
 import {
   askIpvsadm,
   type FoundTable,
   readJiffiesRate,
   readProcTable,
   readSavedTable,
-} from '../../../../probe/host/ipvs.ts'
-import { askLimits, type Question } from '../../../../probe/host/ipvs-limits.ts'
-import { notFound } from '../../../../probe/host/keepalived.ts'
-import { type ConfigLocation, findKeepalivedOf } from '../../../../probe/host/keepalived-config.ts'
-import { processOf } from '../../../../probe/host/keepalived-process.ts'
-import { isInNamespace, readNetwork } from '../../../../probe/host/processes.ts'
-import { netFolder } from '../../../../probe/host/sources.ts'
-import { type Failure, failure, type Outcome, success } from '../../../../probe/outcome.ts'
-import type { Probes } from '../../../../probe/probes.ts'
+} from '#probe/host/ipvs.ts'
+import { askLimits, type Question } from '#probe/host/ipvs-limits.ts'
+import { notFound } from '#probe/host/keepalived.ts'
+import { type ConfigLocation, findKeepalivedOf } from '#probe/host/keepalived-config.ts'
+import { processOf } from '#probe/host/keepalived-process.ts'
+import { isInNamespace, readNetwork } from '#probe/host/processes.ts'
+import { netFolder } from '#probe/host/sources.ts'
+import { type Failure, failure, type Outcome, success } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
 import { nameOf } from '../../compare/compare.ts'
 import type { ExpectedFacts, TableFacts } from '../../facts.ts'
 import type { DriftOptions } from '../../options.ts'
@@ -76,7 +76,7 @@ export async function readLiveTable(
 }
 
 async function mayRunIpvsadm(probes: Probes): Promise<boolean> {
-  const { mayAdminister } = await import('../../../../probe/host/firewall.ts')
+  const { mayAdminister } = await import('#probe/host/firewall.ts')
   const noteGap: Probes['noteGap'] = ({ reason }) =>
     probes.noteGap?.({ subject: hiddenSettings, reason, actions: [fix('Use --ipvsadm')] })
   return mayAdminister({ ...probes, noteGap })

@@ -1,9 +1,11 @@
-import { daemon } from '../../../../core/action.ts'
-import { type Finding, joinAbout } from '../../../../core/finding.ts'
-import { groupAlike, type NonEmpty } from '../../../../core/group-alike.ts'
-import { hostAt, type Phrase, say } from '../../../../core/phrase.ts'
-import type { Impact } from '../../../../core/rule.ts'
-import { count, listSome } from '../../../../core/text.ts'
+import { type Phrase, say } from '@lvs/plugin'
+import { count, listSome } from '@lvs/plugin/text'
+import { daemon } from '#core/action.ts'
+import { joinAbout } from '#core/finding.ts'
+import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
+import { hostAt } from '#core/phrase.ts'
+import type { Impact } from '#core/rule.ts'
+import type { Finding } from '#findings.ts'
 import {
   hasQuorum,
   listServers,

@@ -1,6 +1,6 @@
-import { fix } from '../../../../core/action.ts'
-import { quote } from '../../../../core/text.ts'
-import type { Config } from '../../../../parsers/keepalived/read-config.ts'
+import { quote } from '@lvs/plugin/text'
+import { fix } from '#core/action.ts'
+import type { Config } from '#parsers/keepalived/read-config.ts'
 import type { ConfigRuleId } from '../../rules.ts'
 import type { ConfigDiagnostic } from '../facts.ts'
 

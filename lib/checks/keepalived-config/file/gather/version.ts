@@ -1,6 +1,6 @@
-import { fix, look } from '../../../../core/action.ts'
-import { readFiles } from '../../../../parsers/keepalived/read-config.ts'
-import type { ConfigFiles } from '../../../../parsers/keepalived/sources.ts'
+import { fix, look } from '#core/action.ts'
+import { readFiles } from '#parsers/keepalived/read-config.ts'
+import type { ConfigFiles } from '#parsers/keepalived/sources.ts'
 import {
   assumesVersion,
   changes,
@@ -9,9 +9,9 @@ import {
   newestVersion,
   oldestVersion,
   unknownVersion,
-} from '../../../../parsers/keepalived/version.ts'
-import { type Noting, noteGap } from '../../../../probe/gaps.ts'
-import { failure } from '../../../../probe/outcome.ts'
+} from '#parsers/keepalived/version.ts'
+import { type Noting, noteGap } from '#probe/gaps.ts'
+import { failure } from '#probe/outcome.ts'
 import { stateOf } from '../../rules.ts'
 import { allowForUnknownFiles, type CheckedConfig } from './unknown-files.ts'
 

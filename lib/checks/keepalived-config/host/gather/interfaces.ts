@@ -1,9 +1,10 @@
-import { type Action, fix } from '../../../../core/action.ts'
-import { groupAlike, type NonEmpty } from '../../../../core/group-alike.ts'
-import { say, thisHost } from '../../../../core/phrase.ts'
-import { listSome, quote } from '../../../../core/text.ts'
-import type { Model, NamedInterface } from '../../../../parsers/keepalived/model.ts'
-import type { Outcome } from '../../../../probe/outcome.ts'
+import { say } from '@lvs/plugin'
+import { listSome, quote } from '@lvs/plugin/text'
+import { type Action, fix } from '#core/action.ts'
+import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
+import { thisHost } from '#core/phrase.ts'
+import type { Model, NamedInterface } from '#parsers/keepalived/model.ts'
+import type { Outcome } from '#probe/outcome.ts'
 import type { HostDiagnostic } from '../rules.ts'
 
 type Names = ReadonlySet<string> | ReadonlyMap<string, unknown>

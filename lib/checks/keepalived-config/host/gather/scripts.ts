@@ -1,10 +1,9 @@
-import { type Action, fix, look, runCommand } from '../../../../core/action.ts'
-import { quoteWord } from '../../../../core/shell-word.ts'
-import { quote } from '../../../../core/text.ts'
-import type { GlobalModel, Model, Script } from '../../../../parsers/keepalived/model.ts'
-import { changesOf } from '../../../../parsers/keepalived/version.ts'
-import type { Changeable, FileFacts } from '../../../../probe/files/file-facts.ts'
-import type { Failure, Outcome } from '../../../../probe/outcome.ts'
+import { quote, quoteWord } from '@lvs/plugin/text'
+import { type Action, fix, look, runCommand } from '#core/action.ts'
+import type { GlobalModel, Model, Script } from '#parsers/keepalived/model.ts'
+import { changesOf } from '#parsers/keepalived/version.ts'
+import type { Changeable, FileFacts } from '#probe/files/file-facts.ts'
+import type { Failure, Outcome } from '#probe/outcome.ts'
 import type { HostDiagnostic } from '../rules.ts'
 
 export type DescribeFile = (path: string) => Promise<Outcome<FileFacts>>

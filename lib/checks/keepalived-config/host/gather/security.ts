@@ -1,7 +1,7 @@
-import { groupAlike } from '../../../../core/group-alike.ts'
-import { quote } from '../../../../core/text.ts'
-import type { Model, Script } from '../../../../parsers/keepalived/model.ts'
-import type { Changeable } from '../../../../probe/files/file-facts.ts'
+import { quote } from '@lvs/plugin/text'
+import { groupAlike } from '#core/group-alike.ts'
+import type { Model, Script } from '#parsers/keepalived/model.ts'
+import type { Changeable } from '#probe/files/file-facts.ts'
 import type { HostDiagnostic } from '../rules.ts'
 import { type DescribeFile, restrictToRoot, searchProgram } from './scripts.ts'
 

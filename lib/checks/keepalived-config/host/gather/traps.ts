@@ -1,13 +1,13 @@
-import { fix, orElse } from '../../../../core/action.ts'
-import { groupAlike } from '../../../../core/group-alike.ts'
-import { quote } from '../../../../core/text.ts'
-import { readInterpreter } from '../../../../parsers/host/boot/script-flaw.ts'
-import { baseName } from '../../../../parsers/host/processes.ts'
-import type { Model, Script } from '../../../../parsers/keepalived/model.ts'
-import { changesOf } from '../../../../parsers/keepalived/version.ts'
-import type { FileFacts } from '../../../../probe/files/file-facts.ts'
-import type { Probes } from '../../../../probe/probes.ts'
-import { installedPrograms } from '../../../../probe/programs/keepalived-version.ts'
+import { quote } from '@lvs/plugin/text'
+import { fix, orElse } from '#core/action.ts'
+import { groupAlike } from '#core/group-alike.ts'
+import { baseName } from '#parsers/host/processes.ts'
+import { readInterpreter } from '#parsers/host/script/script-flaw.ts'
+import type { Model, Script } from '#parsers/keepalived/model.ts'
+import { changesOf } from '#parsers/keepalived/version.ts'
+import type { FileFacts } from '#probe/files/file-facts.ts'
+import type { Probes } from '#probe/probes.ts'
+import { installedPrograms } from '#probe/programs/keepalived-version.ts'
 import type { HostDiagnostic } from '../rules.ts'
 import { accountOf } from './accounts.ts'
 import { atScripts, type DescribeFile, searchProgram } from './scripts.ts'
@@ -219,7 +219,7 @@ async function lintSource(
   findUser: () => Promise<string>,
 ): Promise<HostDiagnostic[]> {
   if (!/keepalived|grep/.test(text)) return []
-  const { parseTrackedScript } = await import('../../../../parsers/host/tracked-script.ts')
+  const { parseTrackedScript } = await import('#parsers/host/tracked-script.ts')
   const own = { name, commandLine: words.join(' '), isInline: file === undefined }
   const { stopsKeepalived, usesSudo, mayKeepVips, findsItself } = parseTrackedScript(text, own)
   const subject = (line: number): string =>

@@ -1,5 +1,5 @@
-import { type Phrase, say } from '../../../../core/phrase.ts'
-import type { DescribedHmac, DescribedInstance } from '../../../../parsers/keepalived/configuration.ts'
+import { type Phrase, say } from '@lvs/plugin'
+import type { DescribedHmac, DescribedInstance } from '#parsers/keepalived/configuration.ts'
 import { directors } from '../directors.ts'
 import { contrast, type Difference, difference, nameOf, pairUp, useSame } from './difference.ts'
 

@@ -1,5 +1,5 @@
-import { groupAlike } from '../../../../core/group-alike.ts'
-import { type Phrase, say } from '../../../../core/phrase.ts'
+import { type Phrase, say } from '@lvs/plugin'
+import { groupAlike } from '#core/group-alike.ts'
 import { directors } from '../directors.ts'
 import { type Difference, difference } from './difference.ts'
 import { explainTrial, type Models, type Trial } from './trials.ts'

@@ -1,6 +1,6 @@
-import type { Mark } from '../../../../core/mark.ts'
-import { say } from '../../../../core/phrase.ts'
-import type { DescribedInstance, DescribedVip } from '../../../../parsers/keepalived/configuration.ts'
+import { say } from '@lvs/plugin'
+import type { Mark } from '#core/mark.ts'
+import type { DescribedInstance, DescribedVip } from '#parsers/keepalived/configuration.ts'
 import { directors } from '../directors.ts'
 import { compareAuthentication } from './authentication.ts'
 import {

@@ -1,12 +1,12 @@
-import { formatEndpoint } from '../../../../core/endpoint.ts'
+import { formatEndpoint } from '#core/endpoint.ts'
 import type {
   DescribedModel,
   DescribedRealServer,
   DescribedVirtualServer,
-} from '../../../../parsers/keepalived/configuration.ts'
-import type { Target } from '../../../../parsers/keepalived/model.ts'
-import { listOwnServers } from '../../../../parsers/keepalived/own-servers.ts'
-import { findTwinMarks } from '../../../../parsers/keepalived/twin-marks.ts'
+} from '#parsers/keepalived/configuration.ts'
+import type { Target } from '#parsers/keepalived/model.ts'
+import { listOwnServers } from '#parsers/keepalived/own-servers.ts'
+import { findTwinMarks } from '#parsers/keepalived/twin-marks.ts'
 import type { Side } from '../directors.ts'
 import { contrast, type Difference, difference, missing, pairUp, useSame } from './difference.ts'
 

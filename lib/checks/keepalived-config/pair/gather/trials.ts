@@ -1,11 +1,11 @@
 /** Plays each single failure of two directors, as far as their files tell. */
-import type { Phrase } from '../../../../core/phrase.ts'
-import type { DescribedModel } from '../../../../parsers/keepalived/configuration.ts'
-import type { Event, Situation, Tracked } from '../../../../simulation/situation.ts'
-import type { Obstacle, VipCourse } from '../../../../simulation/vrrp/course.ts'
-import { play } from '../../../../simulation/vrrp/play.ts'
-import { settle } from '../../../../simulation/vrrp/settle.ts'
-import { listTracked } from '../../../../simulation/vrrp/trackers.ts'
+import type { Phrase } from '@lvs/plugin'
+import type { DescribedModel } from '#parsers/keepalived/configuration.ts'
+import type { Event, Situation, Tracked } from '#simulation/situation.ts'
+import type { Obstacle, VipCourse } from '#simulation/vrrp/course.ts'
+import { play } from '#simulation/vrrp/play.ts'
+import { settle } from '#simulation/vrrp/settle.ts'
+import { listTracked } from '#simulation/vrrp/trackers.ts'
 import { directors, opposite, type Side } from '../directors.ts'
 import { type Explanation, explainObstacle } from '../explain-obstacle.ts'
 

@@ -1,9 +1,9 @@
-import type { ReadConfig } from '../../../../parsers/keepalived/read.ts'
-import type { LogLine } from '../../../../parsers/log/event.ts'
-import { entryExists, formatLoggedService } from '../../../../parsers/log/existing-entries.ts'
-import { readJiffiesRate, readProcTable } from '../../../../probe/host/ipvs.ts'
-import type { Probes } from '../../../../probe/probes.ts'
-import { compare, countUp, type ServiceDrift } from '../../../ipvs-drift/compare/compare.ts'
+import { compare, countUp, type ServiceDrift } from '#ipvs-drift/compare/compare.ts'
+import type { ReadConfig } from '#parsers/keepalived/read.ts'
+import type { LogLine } from '#parsers/log/event.ts'
+import { entryExists, formatLoggedService } from '#parsers/log/existing-entries.ts'
+import { readJiffiesRate, readProcTable } from '#probe/host/ipvs.ts'
+import type { Probes } from '#probe/probes.ts'
 import type { TableLocation } from './namespace.ts'
 
 /** With these mistakes, keepalived itself adds an entry twice. */

@@ -1,19 +1,19 @@
-import { sumOf } from '../../../../core/lists.ts'
-import { formatService } from '../../../../core/service.ts'
-import { defaultConfigs } from '../../../../parsers/host/keepalived-process.ts'
-import type { Model, SyncGroup, VirtualServer, VrrpInstance } from '../../../../parsers/keepalived/model.ts'
-import type { ReadConfig } from '../../../../parsers/keepalived/read.ts'
-import { servicesOf, syncDaemonOf } from '../../../../parsers/keepalived/services.ts'
-import { type ConfigFiles, isEmptied } from '../../../../parsers/keepalived/sources.ts'
-import type { JudgedConfig } from '../../../../parsers/log/complaints.ts'
-import type { Deadline } from '../../../../probe/deadline.ts'
-import { readWhole } from '../../../../probe/host/config-model.ts'
-import { type ConfigLocation, readLocated } from '../../../../probe/host/keepalived-config.ts'
-import { findDefaultConfig, resolveConfig } from '../../../../probe/host/keepalived-file.ts'
-import type { Keepalived } from '../../../../probe/host/keepalived-process.ts'
-import { type Outcome, success } from '../../../../probe/outcome.ts'
-import type { Probes } from '../../../../probe/probes.ts'
-import { listOtherServers, readWithoutKeepalived } from '../../../other-servers/find.ts'
+import type { Deadline } from '@lvs/plugin'
+import { sumOf } from '#core/lists.ts'
+import { formatService } from '#core/service.ts'
+import { defaultConfigs } from '#parsers/host/keepalived-process.ts'
+import type { Model, SyncGroup, VirtualServer, VrrpInstance } from '#parsers/keepalived/model.ts'
+import type { ReadConfig } from '#parsers/keepalived/read.ts'
+import { servicesOf, syncDaemonOf } from '#parsers/keepalived/services.ts'
+import { type ConfigFiles, isEmptied } from '#parsers/keepalived/sources.ts'
+import type { JudgedConfig } from '#parsers/log/complaints.ts'
+import { readWhole } from '#probe/host/config-model.ts'
+import { type ConfigLocation, readLocated } from '#probe/host/keepalived-config.ts'
+import { findDefaultConfig, resolveConfig } from '#probe/host/keepalived-file.ts'
+import type { Keepalived } from '#probe/host/keepalived-process.ts'
+import { type Outcome, success } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
+import { listOtherServers, readWithoutKeepalived } from '#shared/other-servers/find.ts'
 import type { ExpectedFacts } from '../../facts.ts'
 import { listServices } from '../../packet-filter/gather/packet-filter.ts'
 import { listRealServers } from '../../path/gather/real-servers.ts'
@@ -186,7 +186,7 @@ export async function gatherExpected(
     others,
     withServices,
   )
-  const { judgeLines } = await import('../../../../parsers/keepalived/judged-lines.ts')
+  const { judgeLines } = await import('#parsers/keepalived/judged-lines.ts')
   return {
     expected: success({ ...expected, netNamespace: namespace ?? expected.netNamespace }),
     model,

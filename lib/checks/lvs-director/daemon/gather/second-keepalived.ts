@@ -1,17 +1,17 @@
-import { vipsOf } from '../../../../core/address.ts'
-import type { Model, VrrpInstance } from '../../../../parsers/keepalived/model.ts'
-import type { Deadline } from '../../../../probe/deadline.ts'
-import { readModel } from '../../../../probe/host/config-model.ts'
-import type { ConfigLocation } from '../../../../probe/host/keepalived-config.ts'
-import type { Keepalived } from '../../../../probe/host/keepalived-process.ts'
+import type { Deadline } from '@lvs/plugin'
+import { vipsOf } from '#core/address.ts'
+import type { Model, VrrpInstance } from '#parsers/keepalived/model.ts'
+import { readModel } from '#probe/host/config-model.ts'
+import type { ConfigLocation } from '#probe/host/keepalived-config.ts'
+import type { Keepalived } from '#probe/host/keepalived-process.ts'
 import {
   findOthers,
   type OtherKeepalived,
   readLaunch,
   readOtherModel,
-} from '../../../../probe/host/second-keepalived.ts'
-import { type Outcome, success } from '../../../../probe/outcome.ts'
-import type { Probes } from '../../../../probe/probes.ts'
+} from '#probe/host/second-keepalived.ts'
+import { type Outcome, success } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
 import type { SecondKeepalivedFacts } from '../../facts.ts'
 
 /** Finds other keepaliveds in the network namespace of this one, and what both manage. */

@@ -1,7 +1,7 @@
-import { daemon, fix, look, runAfter, splitWarning } from '../../../../core/action.ts'
-import { describeAge } from '../../../../core/days.ts'
-import type { Finding } from '../../../../core/finding.ts'
-import { quoteWord } from '../../../../core/shell-word.ts'
+import { quoteWord } from '@lvs/plugin/text'
+import { daemon, fix, look, runAfter, splitWarning } from '#core/action.ts'
+import { describeAge } from '#core/days.ts'
+import type { Finding } from '#findings.ts'
 import type { DirectorView } from '../../director-view.ts'
 import { report } from '../rules.ts'
 

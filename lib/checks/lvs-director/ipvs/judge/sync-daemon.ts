@@ -1,8 +1,8 @@
-import { daemon as keepalived, runCommand } from '../../../../core/action.ts'
-import type { Finding } from '../../../../core/finding.ts'
-import type { Values } from '../../../../core/values.ts'
-import type { SyncRole } from '../../../../parsers/host/sync-sockets.ts'
-import { startDaemon } from '../../../ipvs-commands.ts'
+import { daemon as keepalived, runCommand } from '#core/action.ts'
+import type { Values } from '#core/values.ts'
+import type { Finding } from '#findings.ts'
+import type { SyncRole } from '#parsers/host/sync-sockets.ts'
+import { startDaemon } from '#shared/ipvs-commands.ts'
 import { allowForChange, type DirectorView, type InstanceView } from '../../director-view.ts'
 import { report } from '../rules.ts'
 

@@ -1,22 +1,23 @@
-import { addressesOf, vipsOf } from '../../../../core/address.ts'
-import { formatEndpoint } from '../../../../core/endpoint.ts'
-import { formatCount, limits } from '../../../../core/limits.ts'
-import { sumOf } from '../../../../core/lists.ts'
-import { listSources, type Ruleset } from '../../../../parsers/firewall/ruleset.ts'
-import { makeRouter } from '../../../../parsers/host/route-table.ts'
-import { formatPlace } from '../../../../parsers/ipvs/connections.ts'
-import type { VirtualServer } from '../../../../parsers/keepalived/model.ts'
-import { servicesOf } from '../../../../parsers/keepalived/services.ts'
-import type { Deadline } from '../../../../probe/deadline.ts'
-import { noteGap } from '../../../../probe/gaps.ts'
-import { readConnections } from '../../../../probe/host/ipvs.ts'
-import { readLocalAddresses } from '../../../../probe/host/local-addresses.ts'
-import { readRoutesFor } from '../../../../probe/host/routes.ts'
-import { readSysctl } from '../../../../probe/host/sysctl.ts'
-import { failure, success, valueIfOk } from '../../../../probe/outcome.ts'
-import type { Probes } from '../../../../probe/probes.ts'
-import type { FirewallFacts } from '../../../packet-filter/facts.ts'
-import { addDoubt, fewClients, trimPacketFilter } from '../../../packet-filter/gather.ts'
+import type { Deadline } from '@lvs/plugin'
+import { formatCount } from '@lvs/plugin/text'
+import { addressesOf, vipsOf } from '#core/address.ts'
+import { formatEndpoint } from '#core/endpoint.ts'
+import { limits } from '#core/limits.ts'
+import { sumOf } from '#core/lists.ts'
+import { listSources, type Ruleset } from '#parsers/firewall/ruleset.ts'
+import { makeRouter } from '#parsers/host/route-table.ts'
+import { formatPlace } from '#parsers/ipvs/connections.ts'
+import type { VirtualServer } from '#parsers/keepalived/model.ts'
+import { servicesOf } from '#parsers/keepalived/services.ts'
+import { noteGap } from '#probe/gaps.ts'
+import { readConnections } from '#probe/host/ipvs.ts'
+import { readLocalAddresses } from '#probe/host/local-addresses.ts'
+import { readRoutesFor } from '#probe/host/routes.ts'
+import { readSysctl } from '#probe/host/sysctl.ts'
+import { failure, success, valueIfOk } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
+import type { FirewallFacts } from '#shared/packet-filter/facts.ts'
+import { addDoubt, fewClients, trimPacketFilter } from '#shared/packet-filter/gather.ts'
 import type { ExpectedFacts, LocalFacts } from '../../facts.ts'
 import type { BalancedService, PacketFilterFacts } from '../facts.ts'
 
@@ -108,9 +109,7 @@ async function placeMarks(
   instances: ExpectedFacts['instances'],
   ruleset: Ruleset,
 ): Promise<BalancedService[]> {
-  const { findMarkedPackets, findMarkedPorts, findMarkedValues } = await import(
-    '../../../../parsers/firewall/marks.ts'
-  )
+  const { findMarkedPackets, findMarkedPorts, findMarkedValues } = await import('#parsers/firewall/marks.ts')
   const vips = new Set(vipsOf(instances))
   return services.map(configured => {
     const { family, mark } = configured

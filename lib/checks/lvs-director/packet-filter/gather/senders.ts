@@ -1,6 +1,6 @@
-import { networkOf } from '../../../../core/subnet.ts'
-import { listSources, type Ruleset } from '../../../../parsers/firewall/ruleset.ts'
-import { contains, spanOf } from '../../../../parsers/firewall/span.ts'
+import { networkOf } from '#core/subnet.ts'
+import { listSources, type Ruleset } from '#parsers/firewall/ruleset.ts'
+import { contains, spanOf } from '#parsers/firewall/span.ts'
 import type { NetworkFacts } from '../../facts.ts'
 
 /** With more, the check does not follow the adverts of single senders. */

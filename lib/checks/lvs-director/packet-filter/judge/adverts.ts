@@ -1,22 +1,22 @@
-import { type Action, fix, orElse, runCommand } from '../../../../core/action.ts'
-import type { Finding } from '../../../../core/finding.ts'
-import { groupAlike, type NonEmpty } from '../../../../core/group-alike.ts'
-import { type Phrase, placeholder, say, thisDirector } from '../../../../core/phrase.ts'
-import { quoteWord } from '../../../../core/shell-word.ts'
-import { joinWords, withVerb } from '../../../../core/text.ts'
-import { follow, type Stop } from '../../../../parsers/firewall/follow.ts'
-import { matchAll, trace } from '../../../../parsers/firewall/match.ts'
-import type { Packet } from '../../../../parsers/firewall/packet.ts'
-import type { Ruleset } from '../../../../parsers/firewall/ruleset.ts'
-import { findZoneOf } from '../../../packet-filter/owners.ts'
-import { type Blockade, findBlockades } from '../../../packet-filter/packet-to-follow.ts'
+import { type Phrase, say } from '@lvs/plugin'
+import { joinWords, quoteWord, withVerb } from '@lvs/plugin/text'
+import { type Action, fix, orElse, runCommand } from '#core/action.ts'
+import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
+import { placeholder, thisDirector } from '#core/phrase.ts'
+import type { Finding } from '#findings.ts'
+import { follow, type Stop } from '#parsers/firewall/follow.ts'
+import { matchAll, trace } from '#parsers/firewall/match.ts'
+import type { Packet } from '#parsers/firewall/packet.ts'
+import type { Ruleset } from '#parsers/firewall/ruleset.ts'
+import { findZoneOf } from '#shared/packet-filter/owners.ts'
+import { type Blockade, findBlockades } from '#shared/packet-filter/packet-to-follow.ts'
 import {
   describeRule,
   hintToPass,
   isManagedByUfw,
   ruleOfStop,
   valuesOfStop,
-} from '../../../packet-filter/words.ts'
+} from '#shared/packet-filter/words.ts'
 import type { DirectorView, InstanceView } from '../../director-view.ts'
 import {
   type AdvertJourney,

@@ -1,10 +1,12 @@
-import type { Action } from '../../../../core/action.ts'
-import { type About, type Finding, joinAbout, state } from '../../../../core/finding.ts'
-import { type Phrase, placeholder, say, thisHost } from '../../../../core/phrase.ts'
-import type { Stop } from '../../../../parsers/firewall/follow.ts'
-import type { Ruleset } from '../../../../parsers/firewall/ruleset.ts'
-import { judgeLimits, reportUnreadable } from '../../../packet-filter/judge.ts'
-import { type Blockade, findBlockades } from '../../../packet-filter/packet-to-follow.ts'
+import { type Phrase, say, state } from '@lvs/plugin'
+import type { Action } from '#core/action.ts'
+import { type About, joinAbout } from '#core/finding.ts'
+import { placeholder, thisHost } from '#core/phrase.ts'
+import type { Finding } from '#findings.ts'
+import type { Stop } from '#parsers/firewall/follow.ts'
+import type { Ruleset } from '#parsers/firewall/ruleset.ts'
+import { judgeLimits, reportUnreadable } from '#shared/packet-filter/judge.ts'
+import { type Blockade, findBlockades } from '#shared/packet-filter/packet-to-follow.ts'
 import {
   describePacketFilter,
   describeRule,
@@ -12,8 +14,8 @@ import {
   ruleOfStop,
   valuesOfStop,
   variantOfStop,
-} from '../../../packet-filter/words.ts'
-import type { NotifyScript } from '../../../standby-script.ts'
+} from '#shared/packet-filter/words.ts'
+import type { NotifyScript } from '#shared/standby-script.ts'
 import { type DirectorView, findAwaitedScript, holdsVips } from '../../director-view.ts'
 import { listHosts } from '../../words.ts'
 import { type DirectorJourney, listCopies, listJourneys } from '../packets-to-follow.ts'

@@ -1,19 +1,20 @@
-import { type Action, fix } from '../../../../core/action.ts'
-import { type Finding, joinAbout } from '../../../../core/finding.ts'
-import { groupAlike } from '../../../../core/group-alike.ts'
-import { quoteWord } from '../../../../core/shell-word.ts'
-import { follow } from '../../../../parsers/firewall/follow.ts'
-import type { Packet } from '../../../../parsers/firewall/packet.ts'
-import { type Chain, programIn, type Ruleset } from '../../../../parsers/firewall/ruleset.ts'
-import { commandToSet, keepFilterRule, keepSysctls, type Setting } from '../../../lasting.ts'
-import { type Blockade, findBlockades } from '../../../packet-filter/packet-to-follow.ts'
+import { quoteWord } from '@lvs/plugin/text'
+import { type Action, fix } from '#core/action.ts'
+import { joinAbout } from '#core/finding.ts'
+import { groupAlike } from '#core/group-alike.ts'
+import type { Finding } from '#findings.ts'
+import { follow } from '#parsers/firewall/follow.ts'
+import type { Packet } from '#parsers/firewall/packet.ts'
+import { type Chain, programIn, type Ruleset } from '#parsers/firewall/ruleset.ts'
+import { commandToSet, keepFilterRule, keepSysctls, type Setting } from '#shared/lasting.ts'
+import { type Blockade, findBlockades } from '#shared/packet-filter/packet-to-follow.ts'
 import {
   describeRule,
   hintToPass,
   isManagedByFirewalld,
   isManagedByUfw,
   valuesOfStop,
-} from '../../../packet-filter/words.ts'
+} from '#shared/packet-filter/words.ts'
 import { type DirectorView, holdsVips } from '../../director-view.ts'
 import type { BalancedService, PacketFilterFacts } from '../facts.ts'
 import { type DirectorJourney, into, listRemote } from '../packets-to-follow.ts'

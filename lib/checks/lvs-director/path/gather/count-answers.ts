@@ -1,4 +1,4 @@
-import { groupAlike } from '../../../../core/group-alike.ts'
+import { groupAlike } from '#core/group-alike.ts'
 import {
   type Connection,
   findGuessedTimes,
@@ -8,7 +8,7 @@ import {
   keyOf,
   recently,
   usualTimes,
-} from '../../../../parsers/ipvs/connections.ts'
+} from '#parsers/ipvs/connections.ts'
 import type { Retries, ServerAnswers, VirtualAnswers } from '../facts.ts'
 
 /** A client answers a SYN-ACK at once. After so many seconds it has not got one. */

@@ -1,4 +1,4 @@
-import { sumOf } from '../../../../core/lists.ts'
+import { sumOf } from '#core/lists.ts'
 import type { Bottleneck, Rejections } from '../facts.ts'
 
 /** The counters of the kernel at one moment. */

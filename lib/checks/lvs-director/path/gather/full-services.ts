@@ -2,16 +2,17 @@
  * The kernel marks a real server as full when it reaches uthreshold, and removes the mark below a lower threshold. No file
  * shows the mark. So between the two thresholds, only an earlier run can tell that the real server was full.
  */
-import { formatEndpoint } from '../../../../core/endpoint.ts'
-import { formatService } from '../../../../core/service.ts'
-import { findLowerThreshold, type TableThresholds, type Thresholds } from '../../../../parsers/ipvs/limits.ts'
-import { findScheduler } from '../../../../parsers/ipvs/schedulers.ts'
-import type { TableServer, TableService } from '../../../../parsers/ipvs/table.ts'
-import type { RealServer, VirtualServer } from '../../../../parsers/keepalived/model.ts'
-import { servicesOf } from '../../../../parsers/keepalived/services.ts'
-import type { Deadline } from '../../../../probe/deadline.ts'
-import { findRises } from '../../../../probe/host/counter-memory.ts'
-import type { Probes } from '../../../../probe/probes.ts'
+
+import type { Deadline } from '@lvs/plugin'
+import { formatEndpoint } from '#core/endpoint.ts'
+import { formatService } from '#core/service.ts'
+import { findLowerThreshold, type TableThresholds, type Thresholds } from '#parsers/ipvs/limits.ts'
+import { findScheduler } from '#parsers/ipvs/schedulers.ts'
+import type { TableServer, TableService } from '#parsers/ipvs/table.ts'
+import type { RealServer, VirtualServer } from '#parsers/keepalived/model.ts'
+import { servicesOf } from '#parsers/keepalived/services.ts'
+import { findRises } from '#probe/host/counter-memory.ts'
+import type { Probes } from '#probe/probes.ts'
 import { type FullServer, type FullService, fullStates } from '../facts.ts'
 import type { PathRequest } from './request.ts'
 

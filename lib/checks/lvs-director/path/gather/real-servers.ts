@@ -1,5 +1,5 @@
-import { isOfLoopback } from '../../../../core/address.ts'
-import type { VirtualServer } from '../../../../parsers/keepalived/model.ts'
+import { isOfLoopback } from '#core/address.ts'
+import type { VirtualServer } from '#parsers/keepalived/model.ts'
 import type { NetworkFacts } from '../../facts.ts'
 import type { ListedServer } from '../facts.ts'
 

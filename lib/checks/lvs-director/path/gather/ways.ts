@@ -1,19 +1,19 @@
-import { addressesOf, familyOf, vipsOf } from '../../../../core/address.ts'
-import { isInSubnet } from '../../../../core/subnet.ts'
-import { macsOf } from '../../../../parsers/arp/round.ts'
-import { type Interface, isLoopback, isRunning } from '../../../../parsers/host/interface.ts'
-import { isPermanent, type Neighbour } from '../../../../parsers/host/neighbour.ts'
-import { makeRouter, type RouteEntry } from '../../../../parsers/host/route-table.ts'
-import type { TableService } from '../../../../parsers/ipvs/table.ts'
-import { type Deadline, remaining } from '../../../../probe/deadline.ts'
-import { noteGap } from '../../../../probe/gaps.ts'
-import { askWhoAnswers } from '../../../../probe/host/first-hop.ts'
-import { readInterfaces, readRoute } from '../../../../probe/host/iproute.ts'
-import { readLink } from '../../../../probe/host/link.ts'
-import { readNeighbours } from '../../../../probe/host/neighbours.ts'
-import { valueIfOk } from '../../../../probe/outcome.ts'
-import { pause } from '../../../../probe/pause.ts'
-import type { Probes } from '../../../../probe/probes.ts'
+import { type Deadline, remaining } from '@lvs/plugin'
+import { addressesOf, familyOf, vipsOf } from '#core/address.ts'
+import { isInSubnet } from '#core/subnet.ts'
+import { macsOf } from '#parsers/arp/round.ts'
+import { type Interface, isLoopback, isRunning } from '#parsers/host/interface.ts'
+import { isPermanent, type Neighbour } from '#parsers/host/neighbour.ts'
+import { makeRouter, type RouteEntry } from '#parsers/host/route-table.ts'
+import type { TableService } from '#parsers/ipvs/table.ts'
+import { noteGap } from '#probe/gaps.ts'
+import { askWhoAnswers } from '#probe/host/first-hop.ts'
+import { readInterfaces, readRoute } from '#probe/host/iproute.ts'
+import { readLink } from '#probe/host/link.ts'
+import { readNeighbours } from '#probe/host/neighbours.ts'
+import { valueIfOk } from '#probe/outcome.ts'
+import { pause } from '#probe/pause.ts'
+import type { Probes } from '#probe/probes.ts'
 import { locateVips, roleOf } from '../../roles/vip-locations.ts'
 import type { PathFacts, VirtualAnswers, WayFacts } from '../facts.ts'
 import { addAlike } from './real-servers.ts'
@@ -130,7 +130,7 @@ async function answersPing(target: string, probes: Probes, deadline: Deadline): 
 
 /** A director may be a real server too, but then it has this address as its own one. */
 async function isStrayHere(address: string, probes: Probes, deadline: Deadline): Promise<true | undefined> {
-  const { findOwnAddresses } = await import('../../../../probe/host/own-address.ts')
+  const { findOwnAddresses } = await import('#probe/host/own-address.ts')
   const own = (await findOwnAddresses([address], probes, deadline)).get(address)
   return own?.ordinary === false ? true : undefined
 }
@@ -187,7 +187,7 @@ export async function findDuplicateAddress(
     return isOwn && device !== undefined ? { address: source, interface: device } : []
   })
   if (own === undefined || remaining(deadline) < arpMs) return undefined
-  const { askArp, findArping } = await import('../../../../probe/host/arp.ts')
+  const { askArp, findArping } = await import('#probe/host/arp.ts')
   const arping = await findArping('arping', probes, deadline)
   const round = arping.ok
     ? await askArp(arping.value, { ...own, count: 1, quiet: true }, probes, deadline)

@@ -1,5 +1,5 @@
-import type { Finding } from '../../../../core/finding.ts'
-import { judgeSlowLink } from '../../../kernel/judge.ts'
+import type { Finding } from '#findings.ts'
+import { judgeSlowLink } from '#shared/kernel/judge.ts'
 import { type DirectorView, ifServing } from '../../director-view.ts'
 import { judgeAnswers } from './answers.ts'
 import { judgeArrival } from './arrival.ts'

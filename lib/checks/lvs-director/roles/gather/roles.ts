@@ -1,5 +1,6 @@
-import { ownAddressesOf, vipsOf } from '../../../../core/address.ts'
-import { groupAlike } from '../../../../core/group-alike.ts'
+import type { Deadline } from '@lvs/plugin'
+import { ownAddressesOf, vipsOf } from '#core/address.ts'
+import { groupAlike } from '#core/group-alike.ts'
 import {
   type Interface,
   isLoopback,
@@ -7,16 +8,15 @@ import {
   listBonded,
   ownMacsOf,
   selectRouted,
-} from '../../../../parsers/host/interface.ts'
-import type { Model } from '../../../../parsers/keepalived/model.ts'
-import { listNeededVips, listVipsWithoutVrrp } from '../../../../parsers/keepalived/services.ts'
-import type { Deadline } from '../../../../probe/deadline.ts'
-import { readDevices } from '../../../../probe/host/devices.ts'
-import { readInterfaces, readRoute } from '../../../../probe/host/iproute.ts'
-import { readLocalAddresses, selectLocal } from '../../../../probe/host/local-addresses.ts'
-import { type Outcome, success } from '../../../../probe/outcome.ts'
-import type { Probes } from '../../../../probe/probes.ts'
-import { readSettled } from '../../../../probe/second-look.ts'
+} from '#parsers/host/interface.ts'
+import type { Model } from '#parsers/keepalived/model.ts'
+import { listNeededVips, listVipsWithoutVrrp } from '#parsers/keepalived/services.ts'
+import { readDevices } from '#probe/host/devices.ts'
+import { readInterfaces, readRoute } from '#probe/host/iproute.ts'
+import { readLocalAddresses, selectLocal } from '#probe/host/local-addresses.ts'
+import { type Outcome, success } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
+import { readSettled } from '#probe/second-look.ts'
 import type { TableLocation } from '../../daemon/gather/namespace.ts'
 import type {
   ExpectedFacts,

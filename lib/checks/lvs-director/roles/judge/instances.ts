@@ -1,8 +1,8 @@
-import { daemon, elsewhere, fix, look } from '../../../../core/action.ts'
-import { type Finding, state } from '../../../../core/finding.ts'
-import { countMetric, type Metric } from '../../../../core/metric.ts'
-import { say, thisHost } from '../../../../core/phrase.ts'
-import { count, joinWords, withVerb } from '../../../../core/text.ts'
+import { countMetric, type Metric, say, state } from '@lvs/plugin'
+import { count, joinWords, withVerb } from '@lvs/plugin/text'
+import { daemon, elsewhere, fix, look } from '#core/action.ts'
+import { thisHost } from '#core/phrase.ts'
+import type { Finding } from '#findings.ts'
 import {
   aboutInstances,
   allowForChange,

@@ -1,10 +1,10 @@
-import { type Action, daemon, elsewhere, fix, look, orElse, runCommand } from '../../../../core/action.ts'
-import { addressesOf } from '../../../../core/address.ts'
-import { type Finding, state } from '../../../../core/finding.ts'
-import { say, thisHost } from '../../../../core/phrase.ts'
-import { quoteWord } from '../../../../core/shell-word.ts'
-import { joinWords, plural, withVerb } from '../../../../core/text.ts'
-import { keepVips } from '../../../lasting.ts'
+import { say, state } from '@lvs/plugin'
+import { joinWords, plural, quoteWord, withVerb } from '@lvs/plugin/text'
+import { type Action, daemon, elsewhere, fix, look, orElse, runCommand } from '#core/action.ts'
+import { addressesOf } from '#core/address.ts'
+import { thisHost } from '#core/phrase.ts'
+import type { Finding } from '#findings.ts'
+import { keepVips } from '#shared/lasting.ts'
 import { allowForChange, type DirectorView, type InstanceView, namesOf } from '../../director-view.ts'
 import {
   additionCommand,

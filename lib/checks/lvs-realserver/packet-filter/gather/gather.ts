@@ -1,10 +1,10 @@
-import { addressesOf } from '../../../../core/address.ts'
-import type { Deadline } from '../../../../probe/deadline.ts'
-import { readClients } from '../../../../probe/host/clients.ts'
-import { success } from '../../../../probe/outcome.ts'
-import type { Probes } from '../../../../probe/probes.ts'
-import type { FirewallFacts } from '../../../packet-filter/facts.ts'
-import { fewClients, trimPacketFilter } from '../../../packet-filter/gather.ts'
+import type { Deadline } from '@lvs/plugin'
+import { addressesOf } from '#core/address.ts'
+import { readClients } from '#probe/host/clients.ts'
+import { success } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
+import type { FirewallFacts } from '#shared/packet-filter/facts.ts'
+import { fewClients, trimPacketFilter } from '#shared/packet-filter/gather.ts'
 import { interfacesOf, type LocalFacts, type Target } from '../../facts.ts'
 import { tryPorts } from '../../service/gather.ts'
 
@@ -23,7 +23,7 @@ export async function selectPacketFilter(
   const { followOwnConnection, followRedirect, listJourneys, placeOf } = await import(
     '../packets-to-follow.ts'
   )
-  const { findBlockades } = await import('../../../packet-filter/packet-to-follow.ts')
+  const { findBlockades } = await import('#shared/packet-filter/packet-to-follow.ts')
   const all = interfacesOf(about)
   const { findBannedDirectors } = await import('./banned-directors.ts')
   const { ruleset } = read.value
@@ -41,7 +41,7 @@ export async function selectPacketFilter(
   )
   if (redirected.length === 0) return { firewall, directors, clients, redirects: {} }
   // The connection of the check comes from this host, so it meets other rules than those of clients.
-  const { noteAnyLoss } = await import('../../../packet-filter/doubts.ts')
+  const { noteAnyLoss } = await import('#shared/packet-filter/doubts.ts')
   noteAnyLoss(ruleset, redirected.flatMap(({ rest }) => rest ?? []).slice(0, limit), probes)
   const byName = new Map(
     redirected.flatMap(({ place, rest }) => (place ? [[place.name, { ...place, rest }]] : [])),

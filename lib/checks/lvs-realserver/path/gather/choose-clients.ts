@@ -1,6 +1,6 @@
-import type { Client } from '../../../../parsers/host/clients.ts'
-import type { Interface } from '../../../../parsers/host/interface.ts'
-import type { RouteEntry } from '../../../../parsers/host/route-table.ts'
+import type { Client } from '#parsers/host/clients.ts'
+import type { Interface } from '#parsers/host/interface.ts'
+import type { RouteEntry } from '#parsers/host/route-table.ts'
 import { isInNetwork } from '../../interfaces/director-links.ts'
 import type { Way } from '../facts.ts'
 

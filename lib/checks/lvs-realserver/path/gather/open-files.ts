@@ -1,8 +1,8 @@
-import { formats } from '../../../../parsers/host/formats.ts'
-import type { Deadline } from '../../../../probe/deadline.ts'
-import { listListeners, processLimit } from '../../../../probe/host/listeners.ts'
-import { readKernelFile } from '../../../../probe/host/sources.ts'
-import type { Probes } from '../../../../probe/probes.ts'
+import type { Deadline } from '@lvs/plugin'
+import { formats } from '#parsers/host/formats.ts'
+import { listListeners, processLimit } from '#probe/host/listeners.ts'
+import { readKernelFile } from '#probe/host/sources.ts'
+import type { Probes } from '#probe/probes.ts'
 import type { Target } from '../../facts.ts'
 import type { ListeningProcess, OpenFiles, PathFacts } from '../facts.ts'
 

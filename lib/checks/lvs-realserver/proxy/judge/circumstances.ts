@@ -1,4 +1,4 @@
-import type { Pool } from '../../../../balancers/tree.ts'
+import type { Pool } from '#balancers/tree.ts'
 
 /** What a tree does not show. One director only knows `held`, and `unused` from its options. */
 export interface Circumstances {

@@ -1,5 +1,8 @@
 /** A website whose pool has no usable server is down, whether the servers are dead, drained or without an address. */
-import { describeDefect } from '../../../../balancers/defect.ts'
+
+import { say } from '@lvs/plugin'
+import { joinWords, plural, withVerb } from '@lvs/plugin/text'
+import { describeDefect } from '#balancers/defect.ts'
 import {
   hasDetour,
   isPaused,
@@ -8,12 +11,12 @@ import {
   type Server,
   summarizeServer,
   type Tree,
-} from '../../../../balancers/tree.ts'
-import { type Action, elsewhere, fix, look, orElse } from '../../../../core/action.ts'
-import type { About, Finding } from '../../../../core/finding.ts'
-import { groupAlike, type NonEmpty } from '../../../../core/group-alike.ts'
-import { say, thisHost } from '../../../../core/phrase.ts'
-import { joinWords, plural, withVerb } from '../../../../core/text.ts'
+} from '#balancers/tree.ts'
+import { type Action, elsewhere, fix, look, orElse } from '#core/action.ts'
+import type { About } from '#core/finding.ts'
+import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
+import { thisHost } from '#core/phrase.ts'
+import type { Finding } from '#findings.ts'
 import { report } from '../rules.ts'
 import { type Circumstances, isHeld } from './circumstances.ts'
 import {

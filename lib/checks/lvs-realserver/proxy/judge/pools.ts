@@ -1,7 +1,9 @@
 /** The verdicts on a tree. The check of one director and the model of the whole cluster share them. */
 
-import type { Balancer } from '../../../../balancers/balancer.ts'
-import { describeDefect } from '../../../../balancers/defect.ts'
+import { say } from '@lvs/plugin'
+import { joinWords, plural, quoteWord, withVerb } from '@lvs/plugin/text'
+import type { Balancer } from '#balancers/balancer.ts'
+import { describeDefect } from '#balancers/defect.ts'
 import {
   hasServer,
   isPaused,
@@ -11,13 +13,12 @@ import {
   type Pool,
   type Server,
   type Tree,
-} from '../../../../balancers/tree.ts'
-import { elsewhere, fix, look, orElse } from '../../../../core/action.ts'
-import type { About, Finding } from '../../../../core/finding.ts'
-import { groupAlike } from '../../../../core/group-alike.ts'
-import { say, thisHost } from '../../../../core/phrase.ts'
-import { quoteWord } from '../../../../core/shell-word.ts'
-import { joinWords, plural, withVerb } from '../../../../core/text.ts'
+} from '#balancers/tree.ts'
+import { elsewhere, fix, look, orElse } from '#core/action.ts'
+import type { About } from '#core/finding.ts'
+import { groupAlike } from '#core/group-alike.ts'
+import { thisHost } from '#core/phrase.ts'
+import type { Finding } from '#findings.ts'
 import { report } from '../rules.ts'
 import { type Circumstances, isHeld } from './circumstances.ts'
 import { judgeEmpty } from './empty-pools.ts'

@@ -1,10 +1,10 @@
-import { isOfLoopback } from '../../../../core/address.ts'
-import { type Socket, servesAddress } from '../../../../parsers/host/socket.ts'
-import type { Deadline } from '../../../../probe/deadline.ts'
-import { noteGap } from '../../../../probe/gaps.ts'
-import { type Outcome, valueIfOk } from '../../../../probe/outcome.ts'
-import type { Probes } from '../../../../probe/probes.ts'
-import { explainUnread, isFullyRead, readingOf } from '../../../packet-filter/facts.ts'
+import type { Deadline } from '@lvs/plugin'
+import { isOfLoopback } from '#core/address.ts'
+import { type Socket, servesAddress } from '#parsers/host/socket.ts'
+import { noteGap } from '#probe/gaps.ts'
+import { type Outcome, valueIfOk } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
+import { explainUnread, isFullyRead, readingOf } from '#shared/packet-filter/facts.ts'
 import { isArpQuiet } from '../../arp/exposure.ts'
 import {
   type LocalFacts,

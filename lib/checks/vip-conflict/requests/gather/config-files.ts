@@ -1,15 +1,14 @@
-import { fix } from '../../../../core/action.ts'
-import { addressesOf } from '../../../../core/address.ts'
-import { quoteWord } from '../../../../core/shell-word.ts'
-import { quote } from '../../../../core/text.ts'
-import { defaultConfigs } from '../../../../parsers/host/keepalived-process.ts'
-import type { Model } from '../../../../parsers/keepalived/model.ts'
-import type { Deadline } from '../../../../probe/deadline.ts'
-import { readModel } from '../../../../probe/host/config-model.ts'
-import { locateConfig } from '../../../../probe/host/keepalived-config.ts'
-import { isOutsideNamespace } from '../../../../probe/host/processes.ts'
-import { type Failure, failure, type Outcome, success, valueIfOk } from '../../../../probe/outcome.ts'
-import type { Probes } from '../../../../probe/probes.ts'
+import type { Deadline } from '@lvs/plugin'
+import { quote, quoteWord } from '@lvs/plugin/text'
+import { fix } from '#core/action.ts'
+import { addressesOf } from '#core/address.ts'
+import { defaultConfigs } from '#parsers/host/keepalived-process.ts'
+import type { Model } from '#parsers/keepalived/model.ts'
+import { readModel } from '#probe/host/config-model.ts'
+import { locateConfig } from '#probe/host/keepalived-config.ts'
+import { isOutsideNamespace } from '#probe/host/processes.ts'
+import { type Failure, failure, type Outcome, success, valueIfOk } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
 import type { ConflictFacts, InstanceFacts } from '../../facts.ts'
 import type { ConflictOptions } from '../../options.ts'
 import { mapSideBySide } from '../../plan.ts'
@@ -69,7 +68,7 @@ interface OwnModel {
 
 /** undefined if keepalived runs. */
 async function readTable(probes: Probes, deadline: Deadline): Promise<Outcome<OwnModel> | undefined> {
-  const { lacksKeepalived, readWithoutKeepalived } = await import('../../../other-servers/find.ts')
+  const { lacksKeepalived, readWithoutKeepalived } = await import('#shared/other-servers/find.ts')
   if (!(await lacksKeepalived(true, probes))) return undefined
   const model: Model = await readWithoutKeepalived(probes, deadline)
   return success({ model, isOwn: true, isOfTable: true })

@@ -1,10 +1,10 @@
 /** A VIP outside the networks of a director need not be routed: one link can carry several subnets. */
 
-import { macsOf } from '../../../../parsers/arp/round.ts'
-import { remaining } from '../../../../probe/deadline.ts'
-import { readRoute } from '../../../../probe/host/iproute.ts'
-import { readNeighbours } from '../../../../probe/host/neighbours.ts'
-import { valueIfOk } from '../../../../probe/outcome.ts'
+import { remaining } from '@lvs/plugin'
+import { macsOf } from '#parsers/arp/round.ts'
+import { readRoute } from '#probe/host/iproute.ts'
+import { readNeighbours } from '#probe/host/neighbours.ts'
+import { valueIfOk } from '#probe/outcome.ts'
 import { instanceOf, type RoutedVip, type VipPlace } from '../../facts.ts'
 import type { RequestContext } from '../../gather-context.ts'
 import { mapSideBySide, planRound } from '../../plan.ts'

@@ -1,19 +1,13 @@
-import { elsewhere, fix, look } from '../../../../core/action.ts'
-import { familyOf } from '../../../../core/address.ts'
-import { isInSubnet } from '../../../../core/subnet.ts'
-import {
-  holdingsOf,
-  type Interface,
-  isLoopback,
-  isRunning,
-  selectRouted,
-} from '../../../../parsers/host/interface.ts'
-import type { Route } from '../../../../parsers/host/route.ts'
-import type { Deadline } from '../../../../probe/deadline.ts'
-import { readInterfaces, readRoute } from '../../../../probe/host/iproute.ts'
-import { failure, type Outcome, success } from '../../../../probe/outcome.ts'
-import type { Probes } from '../../../../probe/probes.ts'
-import { forFirstLook } from '../../../../probe/share.ts'
+import type { Deadline } from '@lvs/plugin'
+import { elsewhere, fix, look } from '#core/action.ts'
+import { familyOf } from '#core/address.ts'
+import { isInSubnet } from '#core/subnet.ts'
+import { holdingsOf, type Interface, isLoopback, isRunning, selectRouted } from '#parsers/host/interface.ts'
+import type { Route } from '#parsers/host/route.ts'
+import { readInterfaces, readRoute } from '#probe/host/iproute.ts'
+import { failure, type Outcome, success } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
+import { forFirstLook } from '#probe/share.ts'
 import { allVipsOf, type InstanceFacts, instanceOf, type RoutedVip, type VipPlace } from '../../facts.ts'
 import type { RequestContext } from '../../gather-context.ts'
 

@@ -1,4 +1,4 @@
-import { clean } from '../../../../core/text.ts'
+import { clean } from '@lvs/plugin/text'
 
 /** Any other header may contain a credential. */
 const harmless =

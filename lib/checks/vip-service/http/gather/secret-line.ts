@@ -1,8 +1,13 @@
-import { fix } from '../../../../core/action.ts'
-import { blameLookalike, explainLookalike, hasTypographicQuotes } from '../../../../core/lookalike.ts'
-import { decodeSavedText, undecodable } from '../../../../core/saved-text.ts'
-import { quote } from '../../../../core/text.ts'
-import { failure, type Outcome, success } from '../../../../probe/outcome.ts'
+import {
+  blameLookalike,
+  decodeSavedText,
+  explainLookalike,
+  hasTypographicQuotes,
+  quote,
+  undecodable,
+} from '@lvs/plugin/text'
+import { fix } from '#core/action.ts'
+import { failure, type Outcome, success } from '#probe/outcome.ts'
 
 /** The first line of a file that is neither empty nor a comment, without the blanks around it. No message shows it. */
 export function findSecret(bytes: Buffer, path: string): Outcome<string> {

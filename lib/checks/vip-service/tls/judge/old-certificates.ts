@@ -1,15 +1,10 @@
-import { elsewhere, fix, look } from '../../../../core/action.ts'
-import { addressesOf } from '../../../../core/address.ts'
-import {
-  type About,
-  type Finding,
-  type ProblemFacts,
-  state,
-  withoutMetrics,
-} from '../../../../core/finding.ts'
-import { hostAt, joinPhrases, listPhrases, type Phrase, say } from '../../../../core/phrase.ts'
-import { severity, worst } from '../../../../core/state.ts'
-import { joinWords, plural } from '../../../../core/text.ts'
+import { joinPhrases, type Phrase, say, severity, state, worst } from '@lvs/plugin'
+import { joinWords, plural } from '@lvs/plugin/text'
+import { elsewhere, fix, look } from '#core/action.ts'
+import { addressesOf } from '#core/address.ts'
+import { type About, type ProblemFacts, withoutMetrics } from '#core/finding.ts'
+import { hostAt, listPhrases } from '#core/phrase.ts'
+import type { Finding } from '#findings.ts'
 import {
   type AttemptVerdict,
   describeServer,

@@ -1,17 +1,18 @@
-import type { Action } from '../../../../core/action.ts'
 import {
-  type About,
-  type Finding,
+  countMetric,
   group,
+  type Metric,
   measure,
+  severity,
   statementsOf,
-  withoutMetrics,
+  worst,
   worstFirst,
-} from '../../../../core/finding.ts'
-import { countMetric, type Metric } from '../../../../core/metric.ts'
-import type { Impact } from '../../../../core/rule.ts'
-import { severity, worst } from '../../../../core/state.ts'
-import { count, shorten } from '../../../../core/text.ts'
+} from '@lvs/plugin'
+import { count, shorten } from '@lvs/plugin/text'
+import type { Action } from '#core/action.ts'
+import { type About, withoutMetrics } from '#core/finding.ts'
+import type { Impact } from '#core/rule.ts'
+import type { Finding } from '#findings.ts'
 import {
   type AttemptVerdict,
   formatSeconds,

@@ -1,14 +1,15 @@
-import { type Action, elsewhere, look } from '../../../../core/action.ts'
-import { type About, type Finding, withoutMetrics } from '../../../../core/finding.ts'
-import { quoteWord } from '../../../../core/shell-word.ts'
-import type { FirstHop } from '../../../../probe/host/first-hop.ts'
+import { quoteWord } from '@lvs/plugin/text'
+import { type Action, elsewhere, look } from '#core/action.ts'
+import { type About, withoutMetrics } from '#core/finding.ts'
+import type { Finding } from '#findings.ts'
+import type { FirstHop } from '#probe/host/first-hop.ts'
 import {
   checkBothDirectors,
   isUnclaimed,
   type OwnFault,
   reportAskedItself,
   suspectOwnHost,
-} from '../../../vip-ping/judge-own-host.ts'
+} from '#vip-ping/judge-own-host.ts'
 import { type AttemptVerdict, hostOf } from '../../connection/judge.ts'
 import type { Conversation, OwnVip } from '../../facts.ts'
 import type { ServiceOptions } from '../../options.ts'

@@ -1,16 +1,17 @@
-import { findFacing, isInNetwork } from '../../../../checks/lvs-realserver/interfaces/director-links.ts'
-import { readLocalRoutes } from '../../../../checks/lvs-realserver/vips/gather.ts'
-import { look } from '../../../../core/action.ts'
-import { familyOf, vipsOf } from '../../../../core/address.ts'
-import type { Gap } from '../../../../core/gap.ts'
-import { unique } from '../../../../core/lists.ts'
-import { holdingsOf, type Interface, isLoopback } from '../../../../parsers/host/interface.ts'
-import { localRouteOf } from '../../../../parsers/host/local-route.ts'
-import type { Model } from '../../../../parsers/keepalived/model.ts'
-import { listNeededVips } from '../../../../parsers/keepalived/services.ts'
-import { type Boot, isGiven } from '../../../../probe/host/boot/boot.ts'
-import { readDefaultRoutes, readFouPorts } from '../../../../probe/host/iproute.ts'
-import { mostFacts, type Need } from '../../../wire/boot.ts'
+import { familyOf, look, unique, vipsOf } from '@lvs/checks/core'
+import { findFacing, isInNetwork, readLocalRoutes } from '@lvs/checks/helpers'
+import {
+  holdingsOf,
+  type Interface,
+  isLoopback,
+  listNeededVips,
+  localRouteOf,
+  type Model,
+} from '@lvs/checks/parsers'
+import { readDefaultRoutes, readFouPorts } from '@lvs/checks/probe'
+import type { Gap } from '@lvs/plugin'
+import { type Boot, isGiven } from '#probe/boot/boot.ts'
+import { mostFacts, type Need } from '#wire/boot.ts'
 import { tunnelNames } from '../../own-calls.ts'
 import type { Roles } from '../roles.ts'
 import { type Found, type FoundNeed, select, weighEffects } from '../search.ts'

@@ -1,19 +1,11 @@
 /** Whether the rules that a boot loads treat the packets of the cluster as the active rules do. */
 
-import {
-  answersThroughNat,
-  into,
-  out,
-} from '../../../../checks/lvs-director/packet-filter/packets-to-follow.ts'
-import type { Journey } from '../../../../checks/packet-filter/packet-to-follow.ts'
-import { unique } from '../../../../core/lists.ts'
-import { findDoubt, isDropped } from '../../../../parsers/firewall/doubt.ts'
-import { findTranslation, follow } from '../../../../parsers/firewall/follow.ts'
-import type { Packet } from '../../../../parsers/firewall/packet.ts'
-import type { Ruleset } from '../../../../parsers/firewall/ruleset.ts'
-import type { Boot } from '../../../../probe/host/boot/boot.ts'
-import { mayAdminister } from '../../../../probe/host/firewall.ts'
-import { failure } from '../../../../probe/outcome.ts'
+import { unique } from '@lvs/checks/core'
+import { answersThroughNat, into, out } from '@lvs/checks/helpers'
+import { findDoubt, findTranslation, follow, isDropped, type Packet, type Ruleset } from '@lvs/checks/parsers'
+import { failure, mayAdminister } from '@lvs/checks/probe'
+import type { Journey } from '@lvs/checks/shared'
+import type { Boot } from '#probe/boot/boot.ts'
 import type { Roles } from '../roles.ts'
 import { conclude, doubtPlace, type Found, type FoundNeed } from '../search.ts'
 import { type Filters, findSavedRule, makePacket, topics } from './filter.ts'

@@ -1,12 +1,16 @@
-import { runsScriptAsMaster } from '../../../../checks/lvs-realserver/on-director/notify.ts'
-import { keepalivedUnit } from '../../../../core/systems.ts'
-import { parseContainerName, parseStarter } from '../../../../parsers/host/cgroup.ts'
-import { type Boot, ofKeepalived } from '../../../../probe/host/boot/boot.ts'
-import { nameSettings, namesPort, readSettings } from '../../../../probe/host/idle-units.ts'
-import type { Manager } from '../../../../probe/host/keepalived-manager.ts'
-import { askSsWithGroups } from '../../../../probe/host/listeners.ts'
-import { readTextFile } from '../../../../probe/host/text-file.ts'
-import type { Need } from '../../../wire/boot.ts'
+import { keepalivedUnit } from '@lvs/checks/core'
+import { runsScriptAsMaster } from '@lvs/checks/helpers'
+import { parseContainerName, parseStarter } from '@lvs/checks/parsers'
+import {
+  askSsWithGroups,
+  type Manager,
+  nameSettings,
+  namesPort,
+  readSettings,
+  readTextFile,
+} from '@lvs/checks/probe'
+import { type Boot, ofKeepalived } from '#probe/boot/boot.ts'
+import type { Need } from '#wire/boot.ts'
 import type { OwnKeepalived, Roles } from '../roles.ts'
 import { conclude, type Found, type FoundNeed, notFound, select, weighEffects } from '../search.ts'
 

@@ -1,14 +1,9 @@
-import { uniqueBy } from '../../../../core/lists.ts'
-import {
-  type Assignment,
-  findAssignment,
-  readNumbers,
-  swapSeparators,
-} from '../../../../parsers/host/boot/sysctl-files.ts'
-import { matches } from '../../../../probe/files/glob.ts'
-import { type Boot, ofKeepalived } from '../../../../probe/host/boot/boot.ts'
-import type { Effect } from '../../../../probe/host/boot/effect.ts'
-import { sysctlConf } from '../../../../probe/host/boot/sysctl.ts'
+import { uniqueBy } from '@lvs/checks/core'
+import { matches } from '@lvs/checks/probe'
+import { type Assignment, findAssignment, readNumbers, swapSeparators } from '#parsers/boot/sysctl-files.ts'
+import { type Boot, ofKeepalived } from '#probe/boot/boot.ts'
+import type { Effect } from '#probe/boot/effect.ts'
+import { sysctlConf } from '#probe/boot/sysctl.ts'
 import type { Roles } from '../roles.ts'
 import {
   conclude,

@@ -1,28 +1,26 @@
 /** The life of an alarm about real clients: harm opens it, and only the evidence of a repair ends it. Silence changes nothing. */
 
-import { evidence, weighLess } from '../../../../balancers/traffic/chance.ts'
-import { hasReached, weighLimit } from '../../../../balancers/traffic/harm.ts'
-import {
-  findPoolTraffic,
-  listJudged,
-  showsStatus,
-  type TrafficLimits,
-} from '../../../../balancers/traffic/judge.ts'
-import { isRepaired } from '../../../../balancers/traffic/repair.ts'
 import {
   courseSeconds,
+  evidence,
+  hasReached,
+  isRepaired,
   medianShare,
+  type Pool,
   presentSeconds,
+  rateHarm,
+  type Server,
   shareOf,
   sumPresent,
   sumStretches,
   type Traffic,
   usualLimit,
-} from '../../../../balancers/traffic/traffic.ts'
-import type { Verdict } from '../../../../balancers/traffic/verdict.ts'
-import { rateHarm } from '../../../../balancers/traffic/windows.ts'
-import type { Pool, Server } from '../../../../balancers/tree.ts'
-import type { Alarm } from '../../../wire/sightings.ts'
+  weighLess,
+  weighLimit,
+} from '@lvs/checks/balancers'
+import { findPoolTraffic, listJudged, showsStatus, type TrafficLimits } from '#balancers/traffic/judge.ts'
+import type { Verdict } from '#balancers/traffic/verdict.ts'
+import type { Alarm } from '#wire/sightings.ts'
 
 export interface AlarmVerdict extends Verdict {
   readonly isCritical: boolean

@@ -1,18 +1,19 @@
 /** Asks the judge about each pool, and about the websites and programs whose harm no pool shows. */
 
-import { joinTraffic } from '../../../../balancers/traffic/join.ts'
-import { showsStatus } from '../../../../balancers/traffic/judge.ts'
-import { hasHarm, mayAlarm } from '../../../../balancers/traffic/past.ts'
-import { minSecondsForMail } from '../../../../balancers/traffic/traffic.ts'
-import type { Verdict } from '../../../../balancers/traffic/verdict.ts'
 import {
+  hasHarm,
   hasServer,
+  joinTraffic,
   listPoolNames,
+  mayAlarm,
+  minSecondsForMail,
   nameWebsites,
   type Pool,
   type Website,
-} from '../../../../balancers/tree.ts'
-import { unique } from '../../../../core/lists.ts'
+} from '@lvs/checks/balancers'
+import { unique } from '@lvs/checks/core'
+import { showsStatus } from '#balancers/traffic/judge.ts'
+import type { Verdict } from '#balancers/traffic/verdict.ts'
 import type { Facts } from '../../facts.ts'
 import type { OwnTree } from '../../parts.ts'
 import { findOutliers, listActiveTrees } from '../../traffic.ts'

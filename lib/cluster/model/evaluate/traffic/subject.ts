@@ -1,20 +1,12 @@
 /** Judges one pool, website or program, with what the earlier runs know about it. */
 
-import { mayBeOwn } from '../../../../balancers/traffic/harm.ts'
-import {
-  judgePool,
-  judgeWhole,
-  type TrafficLimits,
-  type TrafficQuestion,
-} from '../../../../balancers/traffic/judge.ts'
-import type { Traffic } from '../../../../balancers/traffic/traffic.ts'
-import { minSecondsForMail, presentSeconds } from '../../../../balancers/traffic/traffic.ts'
-import type { Verdict } from '../../../../balancers/traffic/verdict.ts'
-import type { Pool } from '../../../../balancers/tree.ts'
-import { shorten } from '../../../../core/text.ts'
-import type { Snapshot } from '../../../wire/look.ts'
-import { measureSince } from '../../../wire/sighting-times.ts'
-import type { Sighting } from '../../../wire/sightings.ts'
+import { mayBeOwn, minSecondsForMail, type Pool, presentSeconds, type Traffic } from '@lvs/checks/balancers'
+import { shorten } from '@lvs/plugin/text'
+import { judgePool, judgeWhole, type TrafficLimits, type TrafficQuestion } from '#balancers/traffic/judge.ts'
+import type { Verdict } from '#balancers/traffic/verdict.ts'
+import type { Snapshot } from '#wire/look.ts'
+import { measureSince } from '#wire/sighting-times.ts'
+import type { Sighting } from '#wire/sightings.ts'
 import type { OwnTree } from '../../parts.ts'
 import { isOutageOf, listEarlierSightings } from '../../sightings/outages.ts'
 import { findLimits } from '../../traffic.ts'

@@ -2,19 +2,17 @@
 
 import {
   courseSeconds,
+  listServing,
   type RequestFailure,
+  rateHarm,
+  type Server,
   type Stretch,
   shareOf,
   tooLarge,
-} from '../../../../balancers/traffic/traffic.ts'
-import { rateHarm } from '../../../../balancers/traffic/windows.ts'
-import { describeUnit, describeWait, describeWindow } from '../../../../balancers/traffic/words.ts'
-import { listServing, type Server } from '../../../../balancers/tree.ts'
-import { describeAge } from '../../../../core/days.ts'
-import { formatCount } from '../../../../core/limits.ts'
-import { namesOf, unique } from '../../../../core/lists.ts'
-import { shortenKey } from '../../../../core/service.ts'
-import { joinWords, plural, withVerb } from '../../../../core/text.ts'
+} from '@lvs/checks/balancers'
+import { describeAge, namesOf, shortenKey, unique } from '@lvs/checks/core'
+import { formatCount, joinWords, plural, withVerb } from '@lvs/plugin/text'
+import { describeUnit, describeWait, describeWindow } from '#balancers/traffic/words.ts'
 import type { TrafficFinding } from './subject.ts'
 
 const mostNamed: number = 3

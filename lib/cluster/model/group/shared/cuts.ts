@@ -1,12 +1,10 @@
 /** A change in the network of the directors is common to all servers whose packets it may block. */
 
-import { splitAddress } from '../../../../balancers/tree.ts'
-import { parseAddress } from '../../../../core/address.ts'
-import type { NonEmpty } from '../../../../core/group-alike.ts'
-import type { SettingKind } from '../../../../core/setting.ts'
-import { contains, spanOf } from '../../../../parsers/firewall/span.ts'
-import { findRule, hasTrait } from '../../../rules/rule-index.ts'
-import type { Change } from '../../../wire/settings/pack.ts'
+import { splitAddress } from '@lvs/checks/balancers'
+import { type NonEmpty, parseAddress, type SettingKind } from '@lvs/checks/core'
+import { contains, spanOf } from '@lvs/checks/parsers'
+import { findRule, hasTrait } from '#rules/rule-index.ts'
+import type { Change } from '#wire/settings/pack.ts'
 import type { Fault } from '../../fault.ts'
 import { sumChanges } from '../../settings/changes.ts'
 import { findSeverity } from '../../settings/effect.ts'

@@ -1,8 +1,7 @@
 /** Pools that fail together and in the same way are one fault, if they share something that the working ones do not. */
 
-import { groupAlike, type NonEmpty } from '../../../../core/group-alike.ts'
-import { unique } from '../../../../core/lists.ts'
-import type { Change } from '../../../wire/settings/pack.ts'
+import { groupAlike, type NonEmpty, unique } from '@lvs/checks/core'
+import type { Change } from '#wire/settings/pack.ts'
 import type { Fault, SharedPart } from '../../fault.ts'
 import type { Context } from '../context.ts'
 import { type FindCut, indexCuts, isSideEffect } from './cuts.ts'

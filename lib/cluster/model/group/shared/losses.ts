@@ -1,9 +1,8 @@
 /** Describes each fault in which directors lose servers in the same terms, whatever their balancer is. */
 
-import { locateDefect } from '../../../../balancers/defect.ts'
-import { isPaused, type Pool, type Server } from '../../../../balancers/tree.ts'
-import { unique } from '../../../../core/lists.ts'
-import { hasTrait } from '../../../rules/rule-index.ts'
+import { isPaused, locateDefect, type Pool, type Server } from '@lvs/checks/balancers'
+import { unique } from '@lvs/checks/core'
+import { hasTrait } from '#rules/rule-index.ts'
 import type { Fault, Manner } from '../../fault.ts'
 import { hostsOf, type Problem } from '../../problem.ts'
 import { identifyProblem } from '../../sightings/troubles.ts'

@@ -1,10 +1,7 @@
 /** Finds what some lost servers have in common, but no working server has. */
 
-import { locateDefect } from '../../../../balancers/defect.ts'
-import { isPaused, type Server, splitAddress } from '../../../../balancers/tree.ts'
-import { parseAddress } from '../../../../core/address.ts'
-import type { NonEmpty } from '../../../../core/group-alike.ts'
-import { networkOf } from '../../../../core/subnet.ts'
+import { isPaused, locateDefect, type Server, splitAddress } from '@lvs/checks/balancers'
+import { type NonEmpty, networkOf, parseAddress } from '@lvs/checks/core'
 import type { SharedPart } from '../../fault.ts'
 import type { Context } from '../context.ts'
 import type { Loss } from './losses.ts'

@@ -1,8 +1,8 @@
 /** Requests that fail together and in the same way are one fault, if they share their service or their servers. */
 
-import { nameWebsites } from '../../../../balancers/tree.ts'
-import type { NonEmpty } from '../../../../core/group-alike.ts'
-import { hasTrait } from '../../../rules/rule-index.ts'
+import { nameWebsites } from '@lvs/checks/balancers'
+import type { NonEmpty } from '@lvs/checks/core'
+import { hasTrait } from '#rules/rule-index.ts'
 import type { Fault } from '../../fault.ts'
 import type { Problem } from '../../problem.ts'
 import { findOutliers } from '../../traffic.ts'

@@ -1,7 +1,7 @@
 /** Which packets a rule, a route or an address is about. */
-import { unique } from '../../../../core/lists.ts'
-import { contains, spanOf } from '../../../../parsers/firewall/span.ts'
-import type { SectionDifference } from '../../../wire/settings/pack.ts'
+import { unique } from '@lvs/checks/core'
+import { contains, spanOf } from '@lvs/checks/parsers'
+import type { SectionDifference } from '#wire/settings/pack.ts'
 import type { OnHosts } from '../../settings/changes.ts'
 import { findArea } from '../../settings/effect.ts'
 import type { Context } from '../context.ts'

@@ -1,11 +1,10 @@
 /** The changes in the journals of a look that somebody has made. */
 
-import { ofHealth } from '../../../../balancers/ipvs/settings.ts'
-import { groupAlike } from '../../../../core/group-alike.ts'
-import { namesOf, unique } from '../../../../core/lists.ts'
-import { findRule } from '../../../rules/rule-index.ts'
-import type { Change, SectionDifference } from '../../../wire/settings/pack.ts'
-import type { GoodLook } from '../../../wire/settings/schema.ts'
+import { groupAlike, namesOf, unique } from '@lvs/checks/core'
+import { ofHealth } from '#balancers/ipvs/settings.ts'
+import { findRule } from '#rules/rule-index.ts'
+import type { Change, SectionDifference } from '#wire/settings/pack.ts'
+import type { GoodLook } from '#wire/settings/schema.ts'
 import { joinHosts, type OnHosts, sumChanges } from '../../settings/changes.ts'
 import type { Context } from '../context.ts'
 

@@ -1,9 +1,9 @@
 /** Asks for one fault what has changed since it worked, and how the failing host differs from one that works. */
 
-import { namesOf } from '../../../../core/lists.ts'
-import { hasTrait } from '../../../rules/rule-index.ts'
-import type { Change, SectionDifference } from '../../../wire/settings/pack.ts'
-import type { GoodLook } from '../../../wire/settings/schema.ts'
+import { namesOf } from '@lvs/checks/core'
+import { hasTrait } from '#rules/rule-index.ts'
+import type { Change, SectionDifference } from '#wire/settings/pack.ts'
+import type { GoodLook } from '#wire/settings/schema.ts'
 import type { Fault } from '../../fault.ts'
 import type { Problem } from '../../problem.ts'
 import { identifySetting, joinHosts, type OnHosts, sumChanges } from '../../settings/changes.ts'

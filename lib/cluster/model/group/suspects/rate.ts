@@ -1,7 +1,7 @@
 /** Whether a setting can explain a fault, and how well. This only selects facts, and proves nothing. */
 
-import { findRule, hasTrait, isMistakeInFile } from '../../../rules/rule-index.ts'
-import type { SectionDifference } from '../../../wire/settings/pack.ts'
+import { findRule, hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
+import type { SectionDifference } from '#wire/settings/pack.ts'
 import type { Fault } from '../../fault.ts'
 import type { Problem } from '../../problem.ts'
 import type { OnHosts } from '../../settings/changes.ts'

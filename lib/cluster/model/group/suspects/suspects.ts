@@ -1,7 +1,7 @@
 /** Chooses the suspects that an alarm shows. */
 
-import { findRule, hasTrait } from '../../../rules/rule-index.ts'
-import type { Change } from '../../../wire/settings/pack.ts'
+import { findRule, hasTrait } from '#rules/rule-index.ts'
+import type { Change } from '#wire/settings/pack.ts'
 import type { Fault } from '../../fault.ts'
 import { hostsOf } from '../../problem.ts'
 import { identifySetting, type OnHosts } from '../../settings/changes.ts'

@@ -1,7 +1,7 @@
 /** A trigger is a change that explains a fault well enough to act on it. */
 
-import type { RuleId } from '../../../../core/rule.ts'
-import { hasTrait, isMistakeInFile } from '../../../rules/rule-index.ts'
+import type { RuleId } from '#rules/findings.ts'
+import { hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
 import type { Problem } from '../../problem.ts'
 import { findArea, findSeverity } from '../../settings/effect.ts'
 import { findOnset, listLosses } from '../shared/losses.ts'

@@ -1,16 +1,19 @@
 /** The way of the clients that a fault hurts, or would hurt. */
 
-import { locateDefect } from '../../../../balancers/defect.ts'
-import { sumPresent } from '../../../../balancers/traffic/traffic.ts'
-import { type Pool, type Server, splitAddress } from '../../../../balancers/tree.ts'
-import { addressesOf } from '../../../../core/address.ts'
-import { namesOf, unique } from '../../../../core/lists.ts'
-import type { Part } from '../../../../core/part.ts'
-import { shortenKey } from '../../../../core/service.ts'
-import { type SettingKind, withoutChecksum, wordOfSetting } from '../../../../core/setting.ts'
-import { findRule, hasTrait } from '../../../rules/rule-index.ts'
-import type { SectionDifference } from '../../../wire/settings/pack.ts'
-import type { GoodLook } from '../../../wire/settings/schema.ts'
+import { locateDefect, type Pool, type Server, splitAddress, sumPresent } from '@lvs/checks/balancers'
+import {
+  addressesOf,
+  namesOf,
+  type SettingKind,
+  shortenKey,
+  unique,
+  withoutChecksum,
+  wordOfSetting,
+} from '@lvs/checks/core'
+import type { Part } from '@lvs/checks/rules'
+import { findRule, hasTrait } from '#rules/rule-index.ts'
+import type { SectionDifference } from '#wire/settings/pack.ts'
+import type { GoodLook } from '#wire/settings/schema.ts'
 import { isFailing } from '../../evidence/clients.ts'
 import type { Fault } from '../../fault.ts'
 import type { Service } from '../../parts.ts'

@@ -1,8 +1,8 @@
 /** A rule may blame a setting with which the cluster has worked. Its fix would change healthy hosts. */
 
-import { findRule } from '../../../rules/rule-index.ts'
-import type { SectionDifference } from '../../../wire/settings/pack.ts'
-import type { GoodLook } from '../../../wire/settings/schema.ts'
+import { findRule } from '#rules/rule-index.ts'
+import type { SectionDifference } from '#wire/settings/pack.ts'
+import type { GoodLook } from '#wire/settings/schema.ts'
 import type { Fault } from '../../fault.ts'
 import type { Problem } from '../../problem.ts'
 import type { OnHosts } from '../../settings/changes.ts'

@@ -1,0 +1,64 @@
+/** What the rest of the program may know about a balancer, beside its tree. */
+import type { Action } from '#core/action.ts'
+import type { ProxyReader } from './proxy/proxy.ts'
+import type { Pool, Server } from './tree.ts'
+
+/** The state into which an operator puts a server. */
+export type Switch = 'drain' | 'maintenance' | 'ready'
+
+export interface SwitchRequest {
+  readonly to: Switch
+  /** `lvs1 and lvs2` */
+  readonly directors: string
+  /** What the operator has named. */
+  readonly subject: string
+  readonly servers: readonly { readonly pool: Pool; readonly server: Server }[]
+  /** Where root can give it orders. */
+  readonly socket?: string | undefined
+  /** The command that tests its files, and reloads it. An agent before 0.13.0 sends none. */
+  readonly reload?: string | undefined
+}
+
+/** A change on the director that ends a kind of failed requests. */
+export interface ErrorFix {
+  /** The status that clients get. */
+  readonly status: number
+  /** Matches the words of nameError(). Absent if the status is enough. */
+  readonly error?: RegExp
+  /** Follows "On lb1,". */
+  readonly change: string
+}
+
+export interface Balancer {
+  /** As agents send it, and as people read it. */
+  readonly name: string
+  /** What its manual calls a server. */
+  readonly noun: 'real server' | 'back end'
+  /**
+   * The change that gives a health check to these servers, or else to "it". Absent if the balancer has none.
+   * @param services as formatService() writes them
+   */
+  readonly addHealthCheck?: (servers?: string, services?: readonly string[]) => string
+  /** undefined if it does not know this state. */
+  switchServers(request: SwitchRequest): Action | undefined
+  /** The command that lists those of these servers that have clients. Without it, `ss` lists the connections. */
+  readonly spellCount?: (request: Pick<SwitchRequest, 'servers' | 'socket'>) => string | undefined
+  /** The setting that limits the time of an answer. */
+  readonly timeoutSetting?: string
+  /** The change that makes its log name the server of each request. Absent if it always does. */
+  readonly logServers?: string
+  /** The file to which it usually logs its errors, unless that is the journal. */
+  readonly errorLog?: string
+  readonly errorFixes?: readonly ErrorFix[]
+  /** A proxy runs as a process with this name. Only an agent loads its reader. */
+  readonly proxy?: {
+    readonly process: string
+    /** The beginning of its command line, also if its file has another name. */
+    readonly title?: string
+    /** A line that only its files have. */
+    readonly typicalLine: RegExp
+    /** The command that tests a file, without the path. */
+    readonly test: string
+    loadReader(): Promise<ProxyReader>
+  }
+}

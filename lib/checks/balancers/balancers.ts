@@ -1,0 +1,30 @@
+import { quoteWord } from '@lvs/plugin/text'
+import { fix } from '#core/action.ts'
+import type { Balancer } from './balancer.ts'
+import { haproxy } from './haproxy/balancer.ts'
+import { ipvs } from './ipvs/balancer.ts'
+import { nginx } from './nginx/balancer.ts'
+import type { OwnProgram } from './program.ts'
+
+/** A new balancer needs a folder, and a place in this list. */
+export const balancers: readonly Balancer[] = [ipvs, haproxy, nginx]
+
+/** A later agent may know more balancers. */
+export function findBalancer(name: string): Balancer {
+  return (
+    balancers.find(each => each.name === name) ?? {
+      name,
+      noun: 'back end',
+      switchServers: ({ to, directors, subject }) =>
+        to === 'maintenance'
+          ? undefined
+          : fix(`On ${directors}, ${to === 'drain' ? 'drain' : 'bring back'} ${subject} in ${name}`),
+    }
+  )
+}
+
+/** The command that shows the last errors of a program. */
+export function spellLog({ name, unit }: Pick<OwnProgram, 'name' | 'unit'>): string | undefined {
+  const { errorLog } = findBalancer(name)
+  return errorLog === undefined ? unit && `journalctl -n 30 -u ${quoteWord(unit)}` : `tail ${errorLog}`
+}

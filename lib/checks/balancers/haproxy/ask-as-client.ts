@@ -1,0 +1,98 @@
+/** Finds out whether a server that fails its health check would serve a client, and in what the two requests differ. */
+
+import { isDeepStrictEqual } from 'node:util'
+import { type Deadline, withinSeconds } from '@lvs/plugin'
+import { parseEndpoint } from '#core/endpoint.ts'
+import { admitUrl } from '#parsers/foreign/admit.ts'
+import type { Probes } from '#probe/probes.ts'
+import type { Contrast } from '../defect.ts'
+import type { CheckRequest, ConfiguredPool, ListedServer, WatchRequest } from '../proxy/proxy.ts'
+
+const maxPools: number = 3
+const maxSeconds: number = 2
+
+/** Asks one server of each pool, because the others have the same health check. */
+export function askAsClient(
+  { pools, entrances = [], isEdited }: WatchRequest,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<ConfiguredPool[]> {
+  let left: number = isEdited ? 0 : maxPools
+  const complete = async (pool: ConfiguredPool): Promise<ConfiguredPool> => {
+    // A follower serves clients too, but its health check is right.
+    const server = pool.needs === 'any' ? pool.servers.find(mayBeMisjudged) : undefined
+    if (server?.link.check === undefined || left-- <= 0) return pool
+    const website: string | undefined = entrances
+      .flatMap(({ websites }) => websites)
+      .flatMap(({ names, routes }) => (routes.some(each => each.pool === pool.name) ? names : []))
+      .find(name => !name.includes('*'))
+    const contrast = await findContrast(
+      server,
+      server.link.check,
+      website,
+      probes,
+      withinSeconds(maxSeconds, deadline),
+    )
+    return { ...pool, servers: pool.servers.map(each => (each === server ? { ...each, contrast } : each)) }
+  }
+  return Promise.all(pools.map(complete))
+}
+
+/** With most 5xx, a server reports a fault that its other pages may not show. */
+function mayBeMisjudged({ defect, link }: ListedServer): boolean {
+  if (defect === undefined || link.isUntestable) return false
+  const { kind, code = 0 } = defect
+  if (link.isCheckedElsewhere) return kind === 'refused' || kind === 'timeout'
+  return kind === 'status' && (code < 500 || code === 501 || code === 505)
+}
+
+/** Sends at most two requests, because the server may be in trouble already. */
+async function findContrast(
+  { address, defect, link }: ListedServer,
+  check: CheckRequest,
+  website: string | undefined,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Contrast | undefined> {
+  const { host, port } = parseEndpoint(address) ?? {}
+  if (host === undefined || port === undefined) return undefined
+  const tls = link.usesTls && { serverName: host, verify: false }
+  const target = { host, port, tls, proxyProtocol: link.proxyProtocol, isHttp: true } as const
+  const ask = async ({ host: name, ...request }: CheckRequest): Promise<number> => {
+    const headers = name === undefined ? [] : [['Host', name] as const]
+    const reply = await probes.http({ ...request, target, headers, readBody: false, maxBody: 0 }, deadline)
+    return reply.ok ? reply.value.status : 0
+  }
+  const code: number = defect?.code ?? 0
+  if (isGood(code)) return { of: 'status', check: '', client: '', status: code }
+  const client: CheckRequest = { ...check, method: 'GET', version: '1.1', host: website ?? address }
+  const status: number = await ask(client)
+  if (link.isCheckedElsewhere)
+    return isGood(status) ? { of: 'port', check: `${check.port}`, client: `${port}`, status } : undefined
+  if (isGood(status)) {
+    // The server may have just recovered, or it may dislike something else about HAProxy.
+    if (isDeepStrictEqual(client, check) || (await ask(check)) !== code) return undefined
+    return { of: 'request', ...describeBoth(check, client), status }
+  }
+  if (status !== code || check.path === '/') return undefined
+  const ofStart: number = await ask({ ...client, path: '/' })
+  return isGood(ofStart)
+    ? { of: 'path', ...describeBoth(check, { ...check, method: 'GET', path: '/' }), status: ofStart }
+    : undefined
+}
+
+function isGood(status: number): boolean {
+  return status >= 200 && status < 300
+}
+
+function describeBoth(check: CheckRequest, client: CheckRequest): Pick<Contrast, 'check' | 'client'> {
+  return { check: describeDifference(check, client), client: describeDifference(client, check) }
+}
+
+/** `GET /health without Host` */
+function describeDifference({ method, path, version, host }: CheckRequest, other: CheckRequest): string {
+  const words: string[] = [method, admitUrl(path).slice(0, 60)]
+  if (version !== other.version) words.push(`HTTP/${version}`)
+  if (host !== other.host) words.push(host === undefined ? 'without Host' : `with Host ${host.slice(0, 100)}`)
+  return words.join(' ')
+}

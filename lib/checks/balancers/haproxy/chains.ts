@@ -1,0 +1,98 @@
+/** A pool may lead to another frontend of the same HAProxy, through a socket such as `abns@NAME`. */
+
+import { formatCount } from '@lvs/plugin/text'
+import type { ConfiguredPool } from '../proxy/proxy.ts'
+import type { Route } from '../tree.ts'
+import type { Bind } from './conditions.ts'
+import { type Section, select } from './sections.ts'
+import { followRules, type Targets, type Way } from './websites.ts'
+
+type Website = Way['websites'][number]
+
+/** The next frontend, as the clients of a pool reach it. */
+interface Link extends Bind {
+  readonly section: Section
+}
+
+export type Follow = (section: Section, bind: Bind, certified: readonly (readonly string[])[]) => Way
+
+const most = { depth: 3, links: 10, routes: 100, websites: 2_000 }
+
+/** Returns followRules() for frontends, with the websites and pools at the end of each chain. */
+export function followChains(
+  fronts: readonly Section[],
+  pools: readonly ConfiguredPool[],
+  targets: Targets,
+): Follow {
+  const links: ReadonlyMap<string | undefined, Link> = findLinks(fronts, pools)
+  const known = new Map<string, Way>()
+  const follow = (outer: Way, depth: number): Way => {
+    if (links.size === 0) return outer
+    const inner = new Map<string | undefined, Way>()
+    const gaps = [...outer.gaps]
+    for (const pool of new Set(outer.websites.flatMap(({ routes }) => routes.map(each => each.pool)))) {
+      const link: Link | undefined = links.get(pool)
+      if (link === undefined) continue
+      if (
+        depth < most.depth &&
+        (known.has(`${pool}`) || known.size < most.links) &&
+        outer.websites.length <= most.websites
+      )
+        inner.set(
+          pool,
+          known.getOrInsertComputed(`${pool}`, () =>
+            follow(followRules(link.section, link, targets, []), depth + 1),
+          ),
+        )
+      else
+        gaps.push({
+          subject: `the websites of ${link.section.name}`,
+          reason: `its chain of frontends exceeds the limit of ${most.depth} levels, ${most.links} links or ${formatCount(most.websites)} websites`,
+        })
+    }
+    return {
+      ...outer,
+      websites: outer.websites.flatMap(each => continueWebsite(each, inner)),
+      forAcme: [...outer.forAcme, ...inner.values().flatMap(each => each.forAcme)],
+      gaps: [...gaps, ...inner.values().flatMap(each => each.gaps)],
+    }
+  }
+  return (section, bind, certified) => follow(followRules(section, bind, targets, certified), 0)
+}
+
+/** By the names of the pools whose servers all lead to one frontend. */
+function findLinks(fronts: readonly Section[], pools: readonly ConfiguredPool[]): Map<string, Link> {
+  const sockets = new Map<string, Link>()
+  for (const section of fronts)
+    for (const [address = '', ...options] of select(section.lines, 'bind'))
+      if (/^(?:abnsz?@|unix@|\/)/.test(address))
+        sockets.set(address.replace(/^unix@/, ''), {
+          section,
+          ports: [0, 65_535],
+          usesTls: options.includes('ssl'),
+        })
+  return new Map(
+    pools.flatMap(({ name, servers }) => {
+      const [link, ...others] = servers.map(({ address }) => sockets.get(address))
+      return link !== undefined && others.every(each => each?.section === link.section) ? [[name, link]] : []
+    }),
+  )
+}
+
+function continueWebsite(website: Website, inner: ReadonlyMap<string | undefined, Way>): readonly Website[] {
+  const { names, routes } = website
+  const [only, other] = routes
+  const whole: Way | undefined =
+    names.length === 0 && other === undefined && only?.path === undefined ? inner.get(only?.pool) : undefined
+  if (whole !== undefined) return whole.websites
+  const continued = routes.slice(0, most.routes).flatMap((route): Route | Route[] => {
+    const { websites } = inner.get(route.pool) ?? {}
+    if (websites === undefined) return route
+    const named = websites.filter(each => names.length === 0 || each.names.includes(names[0] ?? ''))
+    return (named.length > 0 ? named : websites.filter(each => each.names.length === 0))
+      .flatMap(each => each.routes)
+      .slice(0, most.routes)
+      .map(({ path, pool }) => ({ path: route.path ?? path, pool }))
+  })
+  return [{ ...website, routes: [...continued, ...routes.slice(most.routes)] }]
+}

@@ -1,0 +1,309 @@
+/** Reads from haproxy.cfg which ports lead to which pools (configuration.txt of HAProxy, chapters 4 and 5). */
+
+import { parseAddress } from '#core/address.ts'
+import { formatEndpoint } from '#core/endpoint.ts'
+import { asksForActiveVault, findAskedRole } from '#parsers/role.ts'
+import { patroniPort } from '../proxy/patroni.ts'
+import {
+  type CheckRequest,
+  type ConfiguredPool,
+  type Entrance,
+  type ListedServer,
+  type ProxyConfig,
+  parseListening,
+} from '../proxy/proxy.ts'
+import type { Pool } from '../tree.ts'
+import { addAccess, listCertificateFiles, readCertificateList } from './access.ts'
+import { type Follow, followChains } from './chains.ts'
+import type { Bind } from './conditions.ts'
+import { readHttpCheck } from './http-check.ts'
+import { readRequestLog } from './log-format.ts'
+import {
+  findValue,
+  inherit,
+  type Line,
+  listFollowing,
+  readSections,
+  type Section,
+  select,
+  usesEnvironment,
+} from './sections.ts'
+import { readInterval, readTimeouts, type Timeouts, timeToNotice } from './timing.ts'
+import { answersAll, type Detours, listDetours, showsStatistics, type Targets, type Way } from './websites.ts'
+
+/** @param lists the texts of the maps and lists that listNameFiles() has named */
+export function parseHaproxyConfig(
+  text: string,
+  lists: ReadonlyMap<string, string> = new Map(),
+): ProxyConfig {
+  const written: Section[] = readSections(text)
+  const sections: Section[] = written.filter(isEnabled)
+  const global: Line[] = sections.flatMap(({ kind, lines }) => (kind === 'global' ? lines : []))
+  const fronts: Section[] = sections.filter(({ kind }) => kind === 'frontend' || kind === 'listen')
+  const backs: Section[] = sections.filter(({ kind }) => kind === 'backend' || kind === 'listen')
+  const detours: Detours = listDetours(fronts)
+  const pools = backs.flatMap(each => readPool(each, detours))
+  const poolNames = new Set(pools.map(({ name }) => name))
+  const targets: Targets = {
+    all: new Set(written.flatMap(({ kind, name }) => (kind === 'backend' || kind === 'listen' ? name : []))),
+    pools: poolNames,
+    empty: new Set(
+      pools.flatMap(({ name, servers, isPartial }) => (servers.length > 0 || isPartial ? [] : name)),
+    ),
+    statistics: new Set(
+      backs.flatMap(({ name, lines }) => (lines.some(showsStatistics) && !poolNames.has(name) ? name : [])),
+    ),
+    lists,
+  }
+  const follow = followChains(fronts, pools, targets)
+  const sockets = select(global, 'stats', 'socket').map(([address = '', ...options]) => ({
+    address: toTarget(address),
+    isAdmin: options.includes('admin') && address.includes('/'),
+  }))
+  const isQuiet: boolean = global.some(([key]) => key === 'quiet' || key === 'server-state-file')
+  return {
+    entrances: fronts.flatMap(each => readEntrances(each, follow, lists)),
+    pools,
+    needs: [...new Set(sections.flatMap(({ lines }) => lines.flatMap(line => listNeeds(line, global))))],
+    certificates: listCertificates(fronts, global, lists),
+    lists: lists.size === 0 ? undefined : [...lists.keys()],
+    statistics: [...fronts.flatMap(readPages), ...sockets],
+    isQuiet: isQuiet || undefined,
+    requestLog: readRequestLog(fronts, sections),
+    keepsCounters: global.some(([key]) => key === 'stats-file') || undefined,
+    usesEnvironment: usesEnvironment(text) || undefined,
+  }
+}
+
+function isEnabled(section: Section): boolean {
+  return inherit(section).findLast(([key]) => key === 'disabled' || key === 'enabled')?.[0] !== 'disabled'
+}
+
+/** With these, a backend needs no server. */
+const ownAnswers = /^(?:error(?:files?|loc\d*)|http-error|http-request|tcp-request|redirect|stats|dispatch)$/
+
+/** Seconds. A longer time is of no use for a prediction. */
+const longestNotice: number = 86_400
+
+/** What all servers of a pool have in common. */
+interface Shared {
+  readonly needs: Pool['needs']
+  readonly triesOthers: boolean
+  readonly isHttp: boolean
+  readonly hasSource: boolean
+  readonly isRedis: boolean
+  readonly isVault: boolean
+  readonly check: CheckRequest | undefined
+  /** use-server sends clients to these, although they have weight 0. */
+  readonly chosen: ReadonlySet<string | undefined>
+}
+
+/** A backend that answers itself is not a pool. */
+function readPool(section: Section, detours: Detours): ConfiguredPool | [] {
+  const lines: Line[] = inherit(section)
+  const findOption = (name: string): Line | undefined => {
+    const last = lines.findLast(line => line.includes('option') && line.includes(name))
+    return last?.[0] === 'no' ? undefined : last
+  }
+  const redispatch: Line | undefined = findOption('redispatch')
+  const isVault: boolean = asksVault(lines)
+  const shared: Shared = {
+    needs: isVault ? 'leader' : findNeed(lines),
+    isVault,
+    check: findOption('httpchk') && readHttpCheck(lines),
+    isHttp: select(lines, 'mode').at(-1)?.[0] === 'http',
+    triesOthers: redispatch !== undefined && redispatch[2] !== '0',
+    hasSource: select(lines, 'source').length > 0,
+    isRedis: select(lines, 'tcp-check', 'expect').some(line => /^role:/.test(line.at(-1) ?? '')),
+    chosen: new Set(select(lines, 'use-server').map(([name]) => name)),
+  }
+  const servers: ListedServer[] = []
+  const timeouts: Timeouts = readTimeouts(lines)
+  let usual: Line = []
+  let slowest: number = 0
+  for (const [key, ...words] of lines) {
+    if (key === 'default-server') usual = [...usual, ...words].slice(-200)
+    if (key !== 'server') continue
+    servers.push(readServer(words, usual, shared))
+    slowest = Math.max(slowest, timeToNotice([...usual, ...words.slice(2)], timeouts))
+  }
+  const isPartial: boolean = lines.some(
+    ([key, next]) => key === 'server-template' || (key === '.if' && next?.startsWith('server')),
+  )
+  const needsServer: boolean =
+    section.kind === 'backend' && !section.lines.some(([key = '']) => ownAnswers.test(key))
+  if ((servers.length === 0 && !isPartial && !needsServer) || answersAll(section)) return []
+  return {
+    name: section.name,
+    servers,
+    needs: shared.needs,
+    usesAllBackups: findOption('allbackups') && true,
+    isPartial: isPartial || undefined,
+    detours: detours.get(section.name),
+    noticeSeconds: slowest > 0 && slowest < longestNotice ? slowest : undefined,
+  }
+}
+
+/** An expected status may let its standbys pass too. */
+function asksVault(lines: readonly Line[]): boolean {
+  const words: Line = [...select(lines, 'option', 'httpchk'), ...select(lines, 'http-check', 'send')].flat()
+  const expected: Line[] = select(lines, 'http-check', 'expect')
+  return words.some(asksForActiveVault) && expected.every(each => each.join(' ') === 'status 200')
+}
+
+/** Only the path of a health check, its command, or the answer that it expects can name a role. */
+function findNeed(lines: readonly Line[]): Pool['needs'] {
+  const request: Line | undefined = select(lines, 'option', 'httpchk').at(-1)
+  const paths: string[] = [
+    ...(request ?? []).filter(word => word.startsWith('/')).slice(0, 1),
+    ...select(lines, 'http-check', 'send').flatMap(line => findValue(line, 'uri') ?? []),
+  ].map(path => path.replace(/[?\s].*/s, ''))
+  for (const words of [...select(lines, 'http-check', 'expect'), ...select(lines, 'tcp-check', 'expect')]) {
+    const role = findAskedRole(findValue(words, 'string') ?? findValue(words, 'rstring') ?? '')
+    if (role !== undefined) return words.includes('!') ? 'follower' : role
+  }
+  const sent: string[] = select(lines, 'tcp-check', 'send').flatMap(
+    ([text = '']) => /^[A-Z]+ (\/\S*)/.exec(text)?.[1] ?? [],
+  )
+  const commands: string[] = select(lines, 'external-check', 'command').map(([path = '']) =>
+    path.replace(/.*\//, ''),
+  )
+  const named = [...paths, ...sent, ...commands].map(findAskedRole).findLast(Boolean)
+  // Patroni answers on port 8008. At its root, only the primary has the status 200.
+  const isPatroni: boolean =
+    request !== undefined && lines.some(line => findValue(line, 'port') === `${patroniPort}`)
+  if (named !== undefined || !isPatroni) return named ?? 'any'
+  if (paths.every(path => path === '/')) return 'leader'
+  return paths.some(path => /^\/(?:a?sync|quorum|read-only)/.test(path)) ? 'follower' : 'any'
+}
+
+function readServer([name = '', address = '', ...own]: Line, usual: Line, pool: Shared): ListedServer {
+  const words: Line = [...usual, ...own]
+  const has = (word: string, opposite = `no-${word}`): true | undefined =>
+    words.lastIndexOf(word) > words.lastIndexOf(opposite) || undefined
+  const weight: number = Math.min(256, Number(/^\d+$/.exec(findValue(words, 'weight') ?? '')?.[0] ?? 1))
+  const hasHealthCheck = has('check') ?? has('track') ?? has('agent-check')
+  const checkPort: string | undefined = findValue(words, 'port')
+  // A database may have a health check with HTTP at another port, but must get no such request itself.
+  const isRepeatable: boolean = (pool.isHttp || checkPort === undefined) && !has('addr') && !has('track')
+  const isDrained: boolean = weight === 0 && !pool.chosen.has(name)
+  const whyUnused = has('disabled', 'enabled') ? 'maintenance' : isDrained ? 'draining' : undefined
+  return {
+    name,
+    address: toTarget(address),
+    // An operator may change that while HAProxy runs.
+    inUse: whyUnused === undefined ? 'unknown' : 'no',
+    whyUnused,
+    alive: 'unknown',
+    role: pool.needs === 'any' ? 'none' : 'unknown',
+    weight,
+    isBackup: has('backup'),
+    isUnchecked: (!hasHealthCheck && (!pool.triesOthers || pool.needs !== 'any')) || undefined,
+    link: {
+      checkSeconds: hasHealthCheck && readInterval(words),
+      isCheckedElsewhere: (checkPort !== undefined && !address.endsWith(`:${checkPort}`)) || undefined,
+      check: pool.check && isRepeatable ? { ...pool.check, port: checkPort } : undefined,
+      triesOthers: pool.triesOthers || undefined,
+      isUntestable: pool.hasSource || (has('source') ?? has('namespace') ?? has('crt')),
+      isRedis: pool.isRedis || undefined,
+      isVault: pool.isVault || undefined,
+      isPatroni:
+        (pool.needs !== 'any' && checkPort === `${patroniPort}` && !has('check-ssl') && !has('addr')) ||
+        undefined,
+      usesTls: has('ssl'),
+      proxyProtocol: words.some(each => each.startsWith('send-proxy-v2')) ? 2 : has('send-proxy') && 1,
+    },
+  }
+}
+
+/** `ipv4@*:80` becomes `127.0.0.1:80`, and `unix@/run/a.sock` its path. */
+function toTarget(written: string): string {
+  const address: string = written.replace(/^(?:ipv[46]|tcp[46]?|unix|uxst)@/, '')
+  const [, host, port] = /^\[?([^/]{0,255}?)\]?:(\d{1,5})$/.exec(address) ?? []
+  if (host === undefined) return address
+  const isAny: boolean = /^(?:|\*|0\.0\.0\.0|::)$/.test(host)
+  return formatEndpoint(isAny ? '127.0.0.1' : (parseAddress(host)?.text ?? host), Number(port))
+}
+
+function readEntrances(section: Section, follow: Follow, lists: Targets['lists']): Entrance[] {
+  const ways = new Map<string, Way>()
+  const doubtful: Way = {
+    websites: [],
+    forAcme: [],
+    gaps: [
+      {
+        subject: `the websites of ${section.name}`,
+        reason: 'the environment of HAProxy decides about its ports',
+      },
+    ],
+  }
+  const conditional = listBinds({ ...section, lines: select(section.lines, '.if') })
+  return [...listBinds(section), ...conditional].flatMap(line => {
+    const { address, options } = line
+    const listening = /^(?:quic|udp|abns|fd|sockpair|unix)|^\//.test(address)
+      ? undefined
+      : parseListening(address.replace(/^\w+@/, ''))
+    if (listening === undefined) return []
+    if (conditional.includes(line)) return { name: section.name, ...listening, ...doubtful }
+    const bind: Bind = { ports: listening.ports, usesTls: options.includes('ssl') }
+    const way: Way = ways.getOrInsertComputed(JSON.stringify([bind, options]), () => {
+      const certificates = [...new Set(listCertificateFiles(options))].flatMap(file =>
+        readCertificateList(lists.get(file) ?? ''),
+      )
+      const found: Way = follow(
+        section,
+        bind,
+        certificates.map(({ names }) => names),
+      )
+      return { ...found, websites: addAccess(found.websites, section, options, certificates) }
+    })
+    return { name: section.name, ...listening, ...way }
+  })
+}
+
+function listBinds({ lines }: Section): { readonly address: string; readonly options: Line }[] {
+  return select(lines, 'bind').flatMap(([list = '', ...options]) =>
+    list.split(',', 20).map(address => ({ address, options })),
+  )
+}
+
+/** Only a page that demands nothing: a refused request would be an error in the log. */
+function readPages(section: Section): ProxyConfig['statistics'] {
+  const { lines } = section
+  const page: string | undefined =
+    select(lines, 'stats', 'uri')[0]?.[0] ?? (select(lines, 'stats', 'enable')[0] && '/haproxy?stats')
+  const isGuarded: boolean = inherit(section).some(
+    ([key, next]) =>
+      (key === 'stats' && /^(?:auth|http-request|scope)$/.test(next ?? '')) ||
+      (/^(?:http-request|tcp-request|redirect)$/.test(key ?? '') && next !== 'use-service'),
+  )
+  if (page === undefined || isGuarded || !/^\/[\w/?.=-]*$/.test(page)) return []
+  return listBinds(section).flatMap(({ address, options }) =>
+    options.includes('ssl') || options.includes('accept-proxy') ? [] : { address: toTarget(address), page },
+  )
+}
+
+function listNeeds(line: Line, global: readonly Line[]): string[] {
+  return line.flatMap((word, at) => {
+    const key: string = line[0] === 'errorfile' && at === 2 ? 'errorfile' : (line[at - 1] ?? '')
+    if (!/^(?:crt|crt-list|ca-file|errorfile|-f|lua-load)$/.test(key)) return []
+    const base = word.startsWith('/')
+      ? undefined
+      : global.find(([each]) => each === `${key.split('-')[0]}-base`)
+    return base === undefined ? (word.startsWith('/') ? word : []) : `${base[1]}/${word}`
+  })
+}
+
+function listCertificates(
+  fronts: readonly Section[],
+  global: readonly Line[],
+  lists: Targets['lists'],
+): string[] {
+  const options: Line = fronts.flatMap(({ lines }) => select(lines, 'bind').flat())
+  const named: string[] = listFollowing(options, 'crt')
+  const listed: string[] = [...new Set(listCertificateFiles(options))].flatMap(
+    file => lists.get(file)?.match(/^[^\s#]+/gm) ?? [],
+  )
+  const bases: Line[] = global.filter(([key]) => key === 'crt-base')
+  return [...new Set([...named, ...listed])].flatMap(path => listNeeds(['crt', path], bases))
+}

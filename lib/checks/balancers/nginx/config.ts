@@ -1,0 +1,161 @@
+/** Reads from nginx.conf which ports lead to which websites and pools. */
+
+import { groupAlike } from '#core/group-alike.ts'
+import { type ConfiguredPool, type Entrance, parseListening } from '../proxy/proxy.ts'
+import { accessOptions, findAccess } from './access.ts'
+import { type Directive, flatten, select } from './directives.ts'
+import { findServerName, type NginxConfig, preparePlaces, type Site } from './logs/sites.ts'
+import { readMaps } from './maps.ts'
+import { listNeeds } from './needs.ts'
+import { listPasses, type Module, readServerBlock, type Way } from './server-block.ts'
+
+export const deepestBlock: number = 30
+
+/** The directives of one file. undefined if its braces do not match, or are nested too deep. */
+export function parseNginxFile(text: string, file?: string): Directive[] | undefined {
+  const top: Directive[] = []
+  const open: Directive[][] = [top]
+  let words: string[] = []
+  let line: number = 1
+  let counted: number = 0
+  const tokens =
+    /#.*|"(?:\\.|[^"\\]){0,5000}"|'(?:\\.|[^'\\]){0,5000}'|[;{}]|(?:\$\{\w{1,99}\}|\\.|[^\s;{\\]){1,5000}/g
+  for (const { 0: token, index } of text.matchAll(tokens)) {
+    if (words.length === 0) for (; counted < index; counted++) if (text[counted] === '\n') line++
+    if (token === '}') open.pop()
+    else if (token === ';') open.at(-1)?.push({ words, file, line })
+    else if (token === '{') {
+      const block: Directive[] = []
+      open.at(-1)?.push({ words, block, file, line })
+      open.push(block)
+    } else {
+      if (!token.startsWith('#')) words.push(token.replace(/^(["'])(.*)\1$/s, '$2'))
+      continue
+    }
+    words = []
+    if (open.length === 0 || open.length > deepestBlock + 1) return undefined
+  }
+  return open.length === 1 ? top : undefined
+}
+
+/**
+ * @param top with the directives of the included files in their places
+ * @param prefix the folder of an nginx that was built from its source
+ */
+export function readNginxConfig(top: readonly Directive[], prefix?: string): NginxConfig {
+  const pools = new Map<string, ConfiguredPool>()
+  const entrances: Entrance[] = []
+  let sites: Site[] = []
+  const modules: Directive[] = [...select(top, 'http'), ...select(top, 'stream')]
+  for (const module of modules) {
+    const { block = [] } = module
+    const shared: Module = {
+      upstreams: new Map(select(block, 'upstream').map(each => [each.words[1], each.block ?? []])),
+      hasSource: select(block, 'proxy_bind').length > 0,
+      taken: new Set(pools.keys()),
+      maps: readMaps(block),
+      named: new Set(),
+    }
+    const own = select(block, 'server').flatMap(server =>
+      listEntrances(server, module, readServerBlock(server.block ?? [], shared, pools)),
+    )
+    entrances.push(...joinByPort(own, module))
+    if (module.words[0] === 'http') sites = listSites(own, preparePlaces(block, prefix))
+  }
+  const all: Directive[] = flatten(top)
+  const listPaths = (keys: RegExp): string[] => [
+    ...new Set(
+      all.flatMap(({ words: [key = '', path = ''] }) =>
+        keys.test(key) && /^\/[^$]*$/.test(path) ? path : [],
+      ),
+    ),
+  ]
+  return {
+    entrances,
+    pools: [...pools.values()],
+    needs: listPaths(/^ssl_(?:certificate|certificate_key|dhparam)$/),
+    certificates: listPaths(/^ssl_certificate$/),
+    roots: all.flatMap(({ words: [key, path = ''] }) => (key === 'root' || key === 'alias' ? path : [])),
+    statistics: [],
+    resources: listNeeds(top),
+    errorLogs: listErrorLogs(top, modules),
+    sites,
+  }
+}
+
+/** A block with an error_log of its own gets the errors of its upstreams, and the main log does not. */
+function listErrorLogs(top: readonly Directive[], modules: readonly Directive[]): string[] {
+  const blocks: Directive[][] = modules.map(({ block = [] }) => block)
+  const main: Directive[] = [...blocks, top].flatMap(each => select(each, 'error_log'))
+  const own: Directive[] = select(blocks.flat(), 'server').flatMap(({ block = [] }) =>
+    listPasses(block).length === 0 ? [] : select(flatten(block), 'error_log'),
+  )
+  const paths: string[] = [...main, ...own].map(({ words }) => words[1] ?? '')
+  const all = new Set(main.length === 0 ? ['/var/log/nginx/error.log', ...paths] : paths)
+  return [...all].filter(path => /^\/(?!dev\/)/.test(path))
+}
+
+type Listening = Entrance & Way & { readonly server: Directive; readonly options: readonly string[] }
+
+function listEntrances(server: Directive, module: Directive, way: Way): Listening[] {
+  const { block = [] } = server
+  const given: (readonly string[])[] = select(block, 'listen').map(({ words }) => words.slice(1))
+  const lines = given.length === 0 && module.words[0] === 'http' ? [['80']] : given
+  return lines.flatMap(([written = '', ...options]) => {
+    if (written.startsWith('unix:') || options.includes('udp') || options.includes('quic')) return []
+    const listening = parseListening(/^[\d-]+$/.test(written) ? `:${written}` : written)
+    const own = listening ?? parseListening(`${written}:80`)
+    return own === undefined ? [] : { name: '', ...own, ...way, server, options }
+  })
+}
+
+function groupByPort(all: readonly Listening[]): Listening[][] {
+  return groupAlike(all, ({ address, ports }) => `${address} ${ports}`)
+}
+
+/** Without default_server, the first server block of a port gets the requests for unknown names. */
+function findDefault(same: readonly Listening[]): Directive | undefined {
+  const named = same.find(({ options }) => options.includes('default_server') || options.includes('default'))
+  return (named ?? same[0])?.server
+}
+
+function listSites(all: readonly Listening[], listPlaces: ReturnType<typeof preparePlaces>): Site[] {
+  const defaults = new Set(groupByPort(all).map(findDefault))
+  return [...Map.groupBy(all, ({ server }) => server)].flatMap(([server, listens]) => {
+    const { block = [] } = server
+    const { websites = [], byLocation = [], namePatterns } = listens[0] ?? {}
+    const common = { serverName: findServerName(block), listens, places: listPlaces(block) }
+    return websites.map((website, at) => ({
+      ...common,
+      website,
+      takesOthers: at === 0 && (defaults.has(server) || namePatterns !== undefined),
+      pools: byLocation[at] ?? new Map(),
+    }))
+  })
+}
+
+function joinByPort(all: readonly Listening[], module: Directive): Entrance[] {
+  const settings: Directive = {
+    ...module,
+    block: module.block?.filter(({ words }) => words[0]?.startsWith('ssl')),
+  }
+  // A server block may listen on thousands of ports.
+  const accesses = new Map<Directive, Map<string, ReturnType<typeof findAccess>>>()
+  return groupByPort(all).flatMap(same => {
+    const chosen: Directive | undefined = findDefault(same)
+    const options = new Set(same.flatMap(each => each.options)).intersection(accessOptions)
+    return same.map(({ server, options: _, byLocation: _pools, ...each }) => {
+      const common = accesses
+        .getOrInsertComputed(server, () => new Map())
+        .getOrInsertComputed([...options].join(), () => findAccess(server, settings, options))
+      const websites = each.websites.map(({ access, ...website }, at) => ({
+        ...website,
+        ...(server === chosen && at === 0 && { isDefault: true as const }),
+        ...(common && {
+          access: { ...common, pages: common.protocol === 'tls' ? [] : (access?.pages ?? []) },
+        }),
+      }))
+      return { ...each, websites }
+    })
+  })
+}

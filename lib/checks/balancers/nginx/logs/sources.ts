@@ -1,0 +1,78 @@
+/** Explains why the access logs do not show the requests of the last seconds. */
+
+import { joinWords, quoteWord } from '@lvs/plugin/text'
+import { fix, type Hint, look } from '#core/action.ts'
+import { type Failure, failure } from '#probe/outcome.ts'
+import { reportSource, type SourceReport } from '../../source.ts'
+import { listPoolNames } from '../../tree.ts'
+import type { LogFormat } from './layout.ts'
+import { explainFormat, explainObstacle, type Obstacle } from './obstacles.ts'
+import type { AccessLog, Site } from './sites.ts'
+
+type LogProblem = Failure | 'open to all' | 'disk full' | 'other format' | 'delayed' | 'closed'
+
+const reopen: Hint = [fix('Reload nginx, so that it opens its logs again')]
+
+export function reportLog({ path }: AccessLog, problem: LogProblem | undefined): SourceReport {
+  const report: SourceReport = reportSource(
+    `the access log ${path}`,
+    problem && explain(problem, quoteWord(path)),
+  )
+  return problem === undefined
+    ? report
+    : { ...report, isReadable: problem === 'delayed', hidesRequests: true }
+}
+
+function explain(problem: LogProblem, path: string): Failure {
+  switch (problem) {
+    case 'open to all':
+      return failure('untrusted', 'every user may write to it', [fix('Protect it', `chmod o-w ${path}`)])
+    case 'disk full':
+      return failure('missing', 'its disk is full', [look('Free some space', `df -h ${path}`)])
+    case 'other format':
+      return failure('malformed', 'its lines differ from its log_format', [fix('Reload nginx')])
+    case 'closed':
+      return failure('closed', 'nginx writes to another file', reopen)
+    case 'delayed':
+      return failure('timeout', 'nginx keeps new lines in a buffer', [
+        fix('Use flush=5s in its access_log line'),
+      ])
+    default:
+      return problem.kind === 'missing' ? { ...problem, hint: reopen } : problem
+  }
+}
+
+/** Reports the websites without a usable log. A block that only redirects needs none. */
+export function reportUnlogged(
+  sites: readonly Site[],
+  logs: readonly { readonly sites: readonly Site[] }[],
+): SourceReport[] {
+  if (sites.length === 0) return []
+  const name: string = 'the access log of nginx'
+  const logged = new Set<Site>(logs.flatMap(each => each.sites))
+  const unlogged: Site[] = sites.filter(each => !logged.has(each) && listPoolNames([each.website]).length > 0)
+  if (logs.length > 0 && unlogged.length === 0) return [reportSource(name)]
+  const causes = (unlogged.length > 0 ? unlogged : sites).map(findCause)
+  const [cause = 'off'] = causes
+  const { text, hint } =
+    typeof cause === 'string' ? explainObstacle(cause) : (explainFormat(cause) ?? explainObstacle('overlap'))
+  const names: string = joinWords([...new Set(unlogged.flatMap(({ website }) => website.names[0] ?? []))], 3)
+  const scope: string = new Set(causes).size > 1 ? 'for the first one, ' : ''
+  const reason: string = `nginx writes no usable log${names && ` for ${names}`}: ${scope}${text}`
+  return [
+    {
+      name,
+      isReadable: logs.length > 0,
+      isPartial: logs.length > 0 || undefined,
+      reason,
+      actions: hint,
+      hidesRequests: true,
+    },
+  ]
+}
+
+/** A location for images often has no log on purpose, so any other cause comes first. */
+function findCause({ places }: Site): LogFormat | Obstacle {
+  const causes = places.map(({ logs, obstacle }) => logs[0]?.format ?? obstacle)
+  return causes.find(each => each !== 'off') ?? 'off'
+}

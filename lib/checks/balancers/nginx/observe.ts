@@ -1,0 +1,161 @@
+/** nginx has no health checks. A connection shows whether a server is alive, and the error log what clients have got. */
+
+import type { Deadline } from '@lvs/plugin'
+import { limits } from '#core/limits.ts'
+import { nameError } from '#parsers/foreign/errors.ts'
+import { advisePermissions } from '#probe/files/grant-access.ts'
+import { noteGap } from '#probe/gaps.ts'
+import { findFrequentError, type LoggedError, mostErrors } from '#probe/host/unit-log.ts'
+import type { Probes } from '#probe/probes.ts'
+import { connectToUnknown } from '../proxy/connect.ts'
+import { listDeclared } from '../proxy/declared.ts'
+import {
+  type ConfiguredPool,
+  type ListedServer,
+  recentMs,
+  type Watched,
+  type WatchRequest,
+} from '../proxy/proxy.ts'
+import { isUsable } from '../tree.ts'
+import { type Resolved, resolveServers, splitByAddress } from './addresses.ts'
+import { addTraffic } from './logs/traffic.ts'
+
+/** So many errors of one upstream within a minute are not an accident, if the others have none. */
+const manyErrors: number = 3
+const mostLogs: number = 5
+/** nginx quotes the words of a client. It only quotes those of a server after "upstream sent". */
+const ofAnswer: RegExp = /^[^"]*(?:upstream sent [^"]*".*)?while reading response header/
+const ofConfiguration: RegExp =
+  /^[^,"]*(?:no resolver defined|redirection cycle|"[^"]*" (?:failed|is forbidden) \(13: )/
+/** The warnings of PHP look like errors of its server, but the request may succeed. */
+const ofApplication: RegExp = /^[^"]*FastCGI sent in stderr: /
+
+export async function observeNginx(
+  request: WatchRequest,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Watched> {
+  const all: NginxError[] = await readErrors(request.config.errorLogs ?? [], probes)
+  const now: number = deadline.today()
+  const recent: NginxError[] = all.filter(({ time }) => time > now - recentMs)
+  const byServer = Map.groupBy(
+    recent.filter(each => each.time > now - 60_000 && ofAnswer.test(each.text)),
+    ({ upstream }) => upstream,
+  )
+  const tried = new Set(all.map(({ upstream }) => upstream))
+  const resolved: Resolved = request.isEdited
+    ? new Map()
+    : await resolveServers(request.pools, probes, deadline)
+  const inLog = ({ address }: ListedServer): string => resolved.get(address)?.[0] ?? address
+  const split: ConfiguredPool[] = request.pools.map(pool => splitByAddress(pool, resolved))
+  const pools = (await connectToUnknown({ ...request, pools: split }, probes, deadline)).map(
+    (pool): ConfiguredPool => {
+      const hasHealthy: boolean = pool.servers.some(
+        each => isUsable(each) && !each.isBackup && !byServer.has(inLog(each)),
+      )
+      const servers = pool.servers.map(each =>
+        markSlow(hasHealthy ? addErrors(each, byServer.get(inLog(each)) ?? []) : each),
+      )
+      const hadClient: boolean = tried.has(pool.name) || servers.some(each => tried.has(inLog(each)))
+      return { ...pool, servers, hadClient: hadClient || undefined }
+    },
+  )
+  const error: LoggedError | undefined = findMainError(recent, { ...request, pools }, inLog, now)
+  return { ...(await addTraffic({ ...request, pools }, inLog, all, probes, deadline)), error }
+}
+
+function findMainError(
+  recent: readonly NginxError[],
+  { pools, config }: WatchRequest,
+  inLog: (server: ListedServer) => string,
+  now: number,
+): LoggedError | undefined {
+  // Each client can cause errors about files, certificates and sizes.
+  const own: NginxError[] = recent.filter(
+    each => each.upstream !== undefined || /\[(?:alert|emerg)\]|\[crit\](?!.*SSL)/.test(each.text),
+  )
+  // It only follows from the errors before.
+  const first: NginxError[] = own.filter(({ text }) => !/^[^,]*no live upstreams/.test(text))
+  const mistakes: NginxError[] = recent.filter(({ text }) => ofConfiguration.test(text))
+  const chosen: NginxError[] = [first, own].find(({ length }) => length > 0) ?? mistakes
+  const newest: NginxError[] = chosen.slice(-mostErrors).toReversed()
+  const declared = listDeclared(config)
+  const error: LoggedError | undefined = findFrequentError(newest, now, declared)
+  const upstreams = new Set(
+    newest.flatMap(each => (nameError(each.text, declared) === error?.text ? each.upstream : [])),
+  )
+  const names: string[] = pools.flatMap(({ name, servers }) =>
+    servers.some(each => upstreams.has(inLog(each))) ? name : [],
+  )
+  return error && names.length > 0 ? { ...error, pools: names.slice(0, mostErrors) } : error
+}
+
+/** The oldest first. Of many logs, it reads the first one, and those that have changed last. */
+export async function readErrors(paths: readonly string[], probes: Probes): Promise<NginxError[]> {
+  const [main, ...others] = paths
+  const chosen: string[] =
+    others.length < mostLogs ? [...paths] : [main ?? '', ...(await selectNewest(others, probes))]
+  const texts: string[] = await Promise.all(chosen.map(path => readErrorLog(path, probes)))
+  return texts.flatMap(parseNginxErrors).toSorted((one, other) => one.time - other.time)
+}
+
+async function readErrorLog(path: string, probes: Probes): Promise<string> {
+  const subject: string = 'the error log of nginx'
+  const end = await probes.readFileEnd(path, limits.proxyLog)
+  if (end.ok) return end.value.isOpenToAll ? '' : end.value.bytes.toString()
+  if (end.kind === 'denied') {
+    noteGap(subject, probes.door ? end : { ...end, hint: advisePermissions() }, probes)
+  } else if (end.kind !== 'missing') {
+    // A healthy nginx may have no such file: the default path is a guess, and containers link it to /dev/stderr.
+    const about = await probes.describeFile(path)
+    if (about.ok && about.value.type === 'file') noteGap(subject, end, probes)
+  }
+  return ''
+}
+
+async function selectNewest(paths: readonly string[], probes: Probes): Promise<string[]> {
+  const files = paths.slice(0, limits.proxyFiles).map(async path => {
+    const about = await probes.describeFile(path)
+    return { path, modified: about.ok ? about.value.modified : 0 }
+  })
+  return (await Promise.all(files))
+    .toSorted((one, other) => other.modified - one.modified)
+    .slice(0, mostLogs - 1)
+    .map(({ path }) => path)
+}
+
+function addErrors(server: ListedServer, errors: readonly NginxError[]): ListedServer {
+  if (server.alive !== 'yes' || errors.length < manyErrors) return server
+  const kind = errors.some(({ text }) => text.includes('timed out')) ? 'late answers' : 'invalid answers'
+  return { ...server, inUse: 'no', whyUnused: 'failed', alive: 'no', defect: { kind } }
+}
+
+/** nginx only tries the next server after its timeout, and soon tries this one again. */
+function markSlow(server: ListedServer): ListedServer {
+  const kind = server.defect?.kind
+  const isSlow: boolean = kind === 'timeout' || kind === 'hangs' || kind === 'late answers'
+  // Each attempt waits up to 3 s for ARP.
+  const isAwaited = kind === 'no connection' && server.link.isNeverSuspended
+  return isSlow || isAwaited ? { ...server, isUnchecked: true } : server
+}
+
+/** A line of the error log of nginx. */
+export interface NginxError {
+  /** Milliseconds since the epoch. nginx writes the local time. */
+  readonly time: number
+  readonly text: string
+  /** `192.0.2.21:80` */
+  readonly upstream: string | undefined
+}
+
+export function parseNginxErrors(text: string): NginxError[] {
+  return text.split('\n').flatMap(whole => {
+    const line: string = whole.slice(0, 4_000)
+    const [, day, clock] = /^([\d/]{10}) ([\d:]{8}) \[(?:error|crit|alert|emerg)\]/.exec(line) ?? []
+    const time: number = Date.parse(`${day?.replaceAll('/', '-')}T${clock}`)
+    if (Number.isNaN(time) || ofApplication.test(line)) return []
+    // A client chooses the words of its request, which come before.
+    const upstream = [...line.matchAll(/, upstream: "(?:\w+:\/\/)?([^/"]+)/g)].at(-1)?.[1]
+    return { time, text: line, upstream }
+  })
+}

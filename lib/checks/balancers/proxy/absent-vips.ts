@@ -1,0 +1,51 @@
+/** A proxy does not start if it must listen on a VIP that its host lacks. Its files show that without any log. */
+
+import { familyOf, parseAddress } from '#core/address.ts'
+import { namesPort, readSettings } from '#probe/host/idle-units.ts'
+import { readSysctl } from '#probe/host/sysctl.ts'
+import type { Probes } from '#probe/probes.ts'
+import { balancers } from '../balancers.ts'
+
+export interface AbsentVips {
+  /** The name of the balancer. */
+  readonly program: string
+  /** Those of the closed ports that its files name. */
+  readonly ports: readonly number[]
+  readonly vips: readonly string[]
+}
+
+/** @param absent the VIPs that this host does not have */
+export async function findAbsentVips(
+  closed: readonly number[],
+  absent: readonly string[],
+  probes: Probes,
+): Promise<AbsentVips[]> {
+  if (closed.length === 0 || absent.length === 0) return []
+  const found = balancers.map(async ({ name, proxy }): Promise<AbsentVips[]> => {
+    const lines: string[] = proxy === undefined ? [] : await readSettings([`/etc/${proxy.process}`], probes)
+    // With an address alone, nginx listens on port 80.
+    const hasUsualPort: boolean = lines.some(line => /listen\s+(?:\d+\.[\d.]+|\[[\w:]+\])(?:\s|$)/.test(line))
+    const ports: number[] = closed.filter(port => namesPort('', lines, port) || (port === 80 && hasUsualPort))
+    const named: string[] = absent.filter(
+      vip => ports.length > 0 && lines.some(line => needsAddress(line, vip)),
+    )
+    const isForbidden: boolean[] = await Promise.all(named.map(vip => forbidsAbsent(vip, probes)))
+    const vips: string[] = named.filter((_, at) => isForbidden[at])
+    return vips.length === 0 ? [] : [{ program: name, ports, vips }]
+  })
+  return (await Promise.all(found)).flat()
+}
+
+/** With `transparent`, HAProxy may listen on any address. */
+function needsAddress(line: string, vip: string): boolean {
+  const words: string[] = line.replace(/[[\]]/g, '').split(/[\s,;@"']+/)
+  return (
+    !words.includes('transparent') &&
+    words.some(word => [word, word.replace(/:[\d-]+$/, '')].some(each => parseAddress(each)?.text === vip))
+  )
+}
+
+async function forbidsAbsent(vip: string, probes: Probes): Promise<boolean> {
+  const setting = await readSysctl(['net', `ipv${familyOf(vip)}`, 'ip_nonlocal_bind'], probes)
+  return setting.ok && setting.value === 0
+}

@@ -1,0 +1,116 @@
+/** One connection shows whether a server is alive, if its proxy does not. */
+
+import { type Deadline, withinSeconds } from '@lvs/plugin'
+import { parseEndpoint } from '#core/endpoint.ts'
+import { limits } from '#core/limits.ts'
+import { noteGap } from '#probe/gaps.ts'
+import { type Failure, failure } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
+import type { Defect } from '../defect.ts'
+import { isPaused } from '../tree.ts'
+import type { ConfiguredPool, ListedServer, WatchRequest } from './proxy.ts'
+import { explainUnloaded } from './reload.ts'
+
+/** The kernel repeats a lost packet after one second. */
+const connectSeconds: number = 2.5
+/** A busy program may need a while to accept a connection. */
+const reactSeconds: number = 5
+
+type Tried = Defect | 'answers' | undefined
+
+/** Connects once to each server that may be dead, and ends that as a client does. */
+export async function connectToUnknown(
+  { proxy, pools, isEdited }: WatchRequest,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<ConfiguredPool[]> {
+  const asked = new Map<string, Promise<Tried>>()
+  const findObstacle = ({ address, link }: ListedServer): Failure | undefined => {
+    if (link.isUntestable) return failure('missing', 'the check cannot connect to them in the same way')
+    if (isEdited) return explainUnloaded(proxy)
+    return asked.size >= limits.askedBackEnds && !asked.has(address)
+      ? failure('malformed', `the check connects to at most ${limits.askedBackEnds} of them`)
+      : undefined
+  }
+  const complete = async (server: ListedServer): Promise<ListedServer> => {
+    if (server.alive !== 'unknown' || isPaused(server)) return server
+    const obstacle: Failure | undefined = findObstacle(server)
+    if (obstacle !== undefined) {
+      noteGap(`some back ends of ${proxy.name}`, obstacle, probes)
+      return server
+    }
+    return addResult(
+      server,
+      await asked.getOrInsertComputed(server.address, () => tryServer(server, probes, deadline)),
+    )
+  }
+  const completed: ConfiguredPool[] = await Promise.all(
+    pools.map(async pool => ({ ...pool, servers: await Promise.all(pool.servers.map(complete)) })),
+  )
+  const refused = new Set<string>()
+  for (const [address, tried] of asked) if (isRefusal(await tried)) refused.add(address)
+  return shareRefusals(completed, refused)
+}
+
+function isRefusal(tried: Tried): boolean {
+  return tried !== 'answers' && tried?.kind === 'refused'
+}
+
+/**
+ * A health check at another port still passes after the program for the clients has died.
+ * @param refused the addresses that have refused a connection for any pool
+ */
+function shareRefusals(pools: readonly ConfiguredPool[], refused: ReadonlySet<string>): ConfiguredPool[] {
+  const isOverlooked = ({ address, alive, link }: ListedServer): boolean =>
+    refused.has(address) && alive === 'yes' && link.isCheckedElsewhere === true
+  const overlooked = new Set(
+    pools.flatMap(({ servers }) => servers.filter(isOverlooked).map(({ address }) => address)),
+  )
+  const defect: Defect = { kind: 'unchecked port' }
+  const correct = (server: ListedServer): ListedServer => {
+    if (isOverlooked(server))
+      return addResult({ ...server, isUnchecked: !server.link.triesOthers || undefined }, defect)
+    return overlooked.has(server.address) && server.alive === 'no' ? { ...server, defect } : server
+  }
+  return pools.map(pool => ({ ...pool, servers: pool.servers.map(correct) }))
+}
+
+function addResult(server: ListedServer, tried: Tried): ListedServer {
+  if (tried === undefined) return server
+  if (tried === 'answers') return { ...server, alive: 'yes' }
+  const dead: ListedServer = { ...server, alive: 'no', defect: tried, seconds: undefined }
+  const role = server.role === 'none' ? 'none' : 'unknown'
+  return server.isUnchecked && server.inUse !== 'no'
+    ? dead
+    : { ...dead, inUse: 'no', whyUnused: 'failed', role }
+}
+
+async function tryServer(
+  { address, ofName, link }: ListedServer,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Tried> {
+  const { usesTls, proxyProtocol, isRedis, isHttp } = link
+  const soon: Deadline = withinSeconds(isHttp ? reactSeconds : connectSeconds, deadline)
+  if (address.startsWith('/')) {
+    // HAProxy may look for it below its chroot.
+    const reads = await probes.hasReader(address, soon)
+    if (!reads.ok && reads.kind === 'denied') noteGap('some back ends', reads, probes)
+    return !reads.ok ? undefined : reads.value ? 'answers' : { kind: 'refused' }
+  }
+  const { host, port } = parseEndpoint(address) ?? {}
+  if (host === undefined || port === undefined) return undefined
+  const tls = usesTls && { serverName: ofName ?? host, verify: false }
+  const exchange = isRedis && ({ protocol: 'redis' } as const)
+  // The kernel completes the handshake for a program that hangs, too.
+  const ask = { exchange, toEnd: isHttp, endsAtOnce: isHttp }
+  const reply = await probes.tcp({ target: { host, port, tls, proxyProtocol, isHttp }, ...ask }, soon)
+  // If the whole check has run out of time, the server may still work.
+  const isLate: boolean = !reply.ok && reply.kind === 'timeout' && !deadline.signal.aborted
+  if ((isRedis ?? isHttp) && !reply.ok && reply.kind === 'timeout' && reply.connection)
+    return isLate ? { kind: 'hangs' } : undefined
+  if (reply.ok || reply.connection !== undefined) return 'answers'
+  if (reply.kind === 'refused') return { kind: 'refused' }
+  if (reply.kind === 'unreachable') return { kind: 'no connection', detail: 'no route to host' }
+  return isLate && !reply.cause ? { kind: 'timeout' } : undefined
+}

@@ -1,0 +1,112 @@
+import { explainLookalike, formatCount, formatSize, listPastedLines } from '@lvs/plugin/text'
+import { limits } from '#core/limits.ts'
+import { type Distrust, findDistrust, limitSight } from '#probe/distrust.ts'
+import { matches } from '#probe/files/glob.ts'
+import { readTextFile } from '#probe/host/text-file.ts'
+import { type Failure, failure, success } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
+
+const code = /^[ \t]*(?:lua-load|\w{1,40}_by_lua|perl_|js_(?:import|include))/m
+
+/** Even an empty file costs time, so its includes must end. */
+const leastBytes: number = 40
+
+/** Reads the files of one proxy within the limits, and keeps the first failure. */
+export class ProxyFiles {
+  /** A change of one of them needs a reload. The time of a folder shows that a file was added or removed. */
+  readonly paths = new Set<string>()
+  /** Those that a pattern has found in a folder. */
+  readonly listed = new Set<string>()
+  problem: Failure | undefined
+  /** The lines with a lookalike: `FILE:LINE contains …`. They may explain why the files are invalid. */
+  readonly pasted: string[] = []
+  /** See RunningProxy. It applies to all files after the first one that another user may change. */
+  distrust: Distrust | undefined
+  runsCode: boolean = false
+  readonly #own: Probes
+  readonly #texts = new Map<string, string>()
+  #left: number = limits.proxyConfig
+
+  constructor(probes: Probes, distrust?: Failure) {
+    this.#own = probes
+    this.distrust = distrust
+  }
+
+  get #probes(): Probes {
+    return limitSight(this.#own, this.distrust)
+  }
+
+  /** A file counts once for the limit of files, but each time for that of bytes. */
+  async read(path: string): Promise<string> {
+    this.#addPath(path)
+    const known: string | undefined = this.#texts.get(path)
+    const text =
+      this.problem ??
+      (known === undefined ? await readTextFile(path, limits.proxyConfig, this.#probes) : success(known))
+    if (text.ok && known === undefined) {
+      this.#texts.set(path, text.value)
+      for (const { line, character } of listPastedLines(text.value))
+        this.pasted.push(`${path}:${line} ${explainLookalike(character)}`)
+      this.distrust ??= await findDistrust(path, this.#own)
+    }
+    this.runsCode ||= text.ok && code.test(text.value)
+    if (text.ok) this.#spend(Math.max(leastBytes, text.value.length))
+    else this.problem = text
+    return text.ok ? text.value : ''
+  }
+
+  /** A list of names, which the proxy may also change while it runs. undefined if it is unreadable, or too long. */
+  async readList(path: string): Promise<string | undefined> {
+    const text = await readTextFile(path, Math.max(0, this.#left), this.#probes)
+    this.#left -= text.ok ? text.value.length : 0
+    return text.ok ? text.value : undefined
+  }
+
+  /** The files of a folder that match a pattern. undefined if it is not a folder. */
+  async list(folder: string, pattern: string): Promise<string[] | undefined> {
+    const names = await this.#probes.listFolder(folder || '/', 10_000)
+    if (!names.ok) {
+      if (names.kind === 'denied') this.problem ??= names
+      return undefined
+    }
+    this.distrust ??= await findDistrust(folder || '/', this.#own)
+    this.#addPath(folder || '/')
+    // A pattern in a snippet may list a folder again and again.
+    this.#spend(leastBytes * (1 + names.value.length))
+    const found: string[] = names.value
+      .toSorted()
+      .flatMap(name => (!name.startsWith('.') && matches(pattern, name) ? `${folder}/${name}` : []))
+    for (const path of found) this.listed.add(path)
+    return found
+  }
+
+  /** The files that an absolute path names. Each of its parts may have wildcards. */
+  async expand(path: string): Promise<string[]> {
+    const parts: string[] = path.split('/').slice(1)
+    let found: string[] = ['']
+    let isPattern: boolean = false
+    for (const part of parts) {
+      isPattern ||= /[*?[]/.test(part)
+      const next: string[] = []
+      for (const folder of found)
+        if (this.problem === undefined)
+          next.push(...(isPattern ? ((await this.list(folder, part)) ?? []) : [`${folder}/${part}`]))
+      found = next
+    }
+    return found
+  }
+
+  #spend(bytes: number): void {
+    this.#left -= bytes
+    if (this.#left < 0)
+      this.problem ??= failure('malformed', `its files exceed the limit of ${formatSize(limits.proxyConfig)}`)
+  }
+
+  #addPath(path: string): void {
+    if (this.paths.add(path).size > limits.proxyFiles)
+      this.problem ??= failure(
+        'malformed',
+        `it has more than the limit of ${formatCount(limits.proxyFiles)} files`,
+      )
+  }
+}

@@ -1,0 +1,90 @@
+/** A health check passes a replica that does not replicate. Behind PgBouncer, a dead PostgreSQL looks like a follower. Only Patroni knows more. */
+
+import { type Deadline, withinSeconds } from '@lvs/plugin'
+import { formatEndpoint } from '#core/endpoint.ts'
+import { limits } from '#core/limits.ts'
+import type { Replication } from '#core/replication.ts'
+import { findReplication, type Member, type NamedMember, readMember } from '#parsers/exchange/patroni.ts'
+import type { Probes } from '#probe/probes.ts'
+import { splitAddress } from '../tree.ts'
+import type { ConfiguredPool, ListedServer } from './proxy.ts'
+
+export const patroniPort: number = 8008
+const answerSeconds: number = 2.5
+const maxBody: number = 65_536
+
+/** Asks each member once. One that runs but passes no health check stays alive: it may have the tag `noloadbalance`. */
+export async function askPatroni(
+  pools: readonly ConfiguredPool[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<ConfiguredPool[]> {
+  const all: ListedServer[] = pools.flatMap(({ servers }) => servers.filter(({ link }) => link.isPatroni))
+  const listHosts = (test: (server: ListedServer) => boolean): Set<string> =>
+    new Set(all.filter(test).flatMap(({ address }) => splitAddress(address).host ?? []))
+  const doubtful: Set<string> = listHosts(isWaiting).difference(listHosts(({ inUse }) => inUse === 'yes'))
+  const stopped = new Set<string | undefined>()
+  const members = new Map<string | undefined, Member | undefined>()
+  await Promise.all(
+    [...doubtful.union(listHosts(({ alive }) => alive === 'yes'))]
+      .slice(0, limits.askedBackEnds)
+      .map(async host => {
+        const { status, member } = await askMember(host, probes, withinSeconds(answerSeconds, deadline))
+        if (status === 503 && member !== undefined && doubtful.has(host)) stopped.add(host)
+        members.set(host, member)
+      }),
+  )
+  const down = {
+    alive: 'no',
+    whyUnused: 'failed',
+    role: 'unknown',
+    defect: { kind: 'no database' },
+    seconds: undefined,
+  } as const
+  const isDown = (server: ListedServer): boolean =>
+    server.link.isPatroni === true && isWaiting(server) && stopped.has(splitAddress(server.address).host)
+  return pools.map(pool => {
+    const known = listReplications(pool, members, deadline.today())
+    const complete = (server: ListedServer): ListedServer =>
+      known.has(server) ? { ...server, replication: known.get(server) } : server
+    return {
+      ...pool,
+      servers: pool.servers.map(each => (isDown(each) ? { ...each, ...down } : complete(each))),
+    }
+  })
+}
+
+/** The pool for writers has the members of one cluster. */
+function listReplications(
+  { needs, servers }: ConfiguredPool,
+  members: ReadonlyMap<string | undefined, Member | undefined>,
+  now: number,
+): ReadonlyMap<ListedServer, Replication | undefined> {
+  const named = new Map<ListedServer, NamedMember>()
+  for (const server of needs === 'leader' ? servers : []) {
+    const { host = '' } = splitAddress(server.address)
+    const member: Member | undefined = server.link.isPatroni && members.get(host)
+    if (member !== undefined) named.set(server, { ...member, names: [server.name, host] })
+  }
+  const all: NamedMember[] = [...named.values()]
+  return new Map(named.entries().map(([server, member]) => [server, findReplication(member, all, now)]))
+}
+
+function isWaiting({ whyUnused, alive }: ListedServer): boolean {
+  return whyUnused === 'other role' && alive === 'yes'
+}
+
+/** Another program on this port may answer 503 to each path of a follower. */
+async function askMember(
+  host: string,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<{ readonly status?: number; readonly member?: Member | undefined }> {
+  const target = { host, port: patroniPort, isHttp: true } as const
+  const headers = [['Host', formatEndpoint(host, patroniPort)]] as const
+  const reply = await probes.http(
+    { target, method: 'GET', path: '/health', headers, readBody: true, maxBody },
+    deadline,
+  )
+  return reply.ok ? { status: reply.value.status, member: readMember(reply.value.body.toString()) } : {}
+}

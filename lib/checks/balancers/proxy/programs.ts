@@ -1,0 +1,277 @@
+/** Looks behind the ports that a director serves itself. */
+
+import type { Deadline } from '@lvs/plugin'
+import { clean, formatCount, shorten } from '@lvs/plugin/text'
+import { parseEndpoint } from '#core/endpoint.ts'
+import { limits } from '#core/limits.ts'
+import { limitSight } from '#probe/distrust.ts'
+import { noteGap } from '#probe/gaps.ts'
+import { listListeners } from '#probe/host/listeners.ts'
+import { findFrequentError, readUnitLog, selectErrors } from '#probe/host/unit-log.ts'
+import { type Failure, failure } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
+import { type ProgramFacts, publishPool, withoutTree } from '../program.ts'
+import { limitSources, reportSource, type SourceReport } from '../source.ts'
+import { type Access, listPoolNames, markBackups, type Pool, type Website } from '../tree.ts'
+import { examineCertificates } from './certificates.ts'
+import { findEdit, hasEditedList, testChange } from './change.ts'
+import {
+  type ConfiguredPool,
+  type Entrance,
+  findEntrances,
+  type ListedServer,
+  type LocatedConfig,
+  type ProxyConfig,
+  recentMs,
+  type WatchRequest,
+} from './proxy.ts'
+import { formatReload } from './reload.ts'
+import { findRivals } from './rivals.ts'
+import { joinRoles } from './roles.ts'
+import type { FoundProxy } from './running.ts'
+
+/** A TCP service of this director. */
+export interface OwnPort {
+  /** As formatService() writes it. */
+  readonly key: string
+  readonly vip: string
+  readonly port: number
+  /** keepalived runs a script when its VIP arrives. */
+  readonly isScripted: boolean
+}
+
+const mostUnits: number = 5
+/** The names of one website, the skipped pools, and the regular expressions. */
+const mostOfWebsite: number = 20
+
+/** The processes of the proxies, if these serve all ports. */
+export function listProxyProcesses(
+  ports: readonly OwnPort[],
+  proxies: readonly FoundProxy[],
+): number[] | undefined {
+  if (ports.length === 0 || ports.some(port => findOwner(port, proxies) === undefined)) return undefined
+  return proxies.flatMap(({ family, others }) => [family, ...others]).flatMap(({ members }) => members)
+}
+
+export async function gatherPrograms(
+  ports: readonly OwnPort[],
+  proxies: readonly FoundProxy[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<ProgramFacts[]> {
+  const owned = Map.groupBy(ports, port => findOwner(port, proxies))
+  const found = [...owned].map(async ([proxy, own]) => {
+    if (proxy?.config.ok)
+      return gatherProxy(proxy, proxy.config.value, own, limitSight(probes, proxy.distrust), deadline)
+    const others: ProgramFacts[] = await gatherOthers(own, probes, deadline)
+    return [...others, ...proxies.flatMap(each => describeUnread(each, own, others, probes))]
+  })
+  return (await Promise.all(found)).flat()
+}
+
+/** A proxy with unreadable files may serve each port that no other program is known to have. */
+function describeUnread(
+  { name, unit, config, distrust }: FoundProxy,
+  ports: readonly OwnPort[],
+  others: readonly ProgramFacts[],
+  probes: Probes,
+): ProgramFacts | [] {
+  const foreign = new Set(
+    others.flatMap(each => (unit !== undefined && each.unit !== unit ? each.services : [])),
+  )
+  const services: string[] = ports.flatMap(({ key }) => (foreign.has(key) ? [] : key))
+  if (config.ok || services.length === 0) return []
+  if (distrust?.fault) probes.noteDistrust?.(distrust.fault)
+  noteGap(`the back ends of ${name}`, config, probes)
+  return {
+    ...withoutTree({ name, services }),
+    sources: [reportSource(`the configuration of ${name}`, config)],
+  }
+}
+
+function listEntrances({ vip, port }: OwnPort, config: ProxyConfig): Entrance[] {
+  return findEntrances({ address: vip, port }, config)
+}
+
+function findOwner(port: OwnPort, proxies: readonly FoundProxy[]): FoundProxy | undefined {
+  const findEntrance = ({ config }: FoundProxy) =>
+    config.ok ? listEntrances(port, config.value)[0] : undefined
+  const fitting: FoundProxy[] = proxies.filter(findEntrance)
+  const best: FoundProxy[] = fitting.filter(({ isGenuine }) => isGenuine === fitting[0]?.isGenuine)
+  return best.find(each => findEntrance(each)?.address) ?? best[0]
+}
+
+async function gatherProxy(
+  proxy: FoundProxy,
+  config: LocatedConfig,
+  ports: readonly OwnPort[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<ProgramFacts> {
+  const { name, unit, distrust } = proxy
+  if (distrust?.fault) probes.noteDistrust?.(distrust.fault)
+  const entrances = new Map(ports.map(each => [each.key, listEntrances(each, config)]))
+  const reached: Entrance[] = [...entrances.values()].flat()
+  for (const { subject, reason } of reached.flatMap(({ gaps }) => gaps))
+    noteGap(subject, failure('missing', reason), probes)
+  const websites: Website[] = listWebsites(entrances)
+  const leading = new Map<string, Set<string>>()
+  for (const website of websites)
+    for (const pool of listPoolNames([website]))
+      for (const key of website.services) leading.getOrInsertComputed(pool, () => new Set()).add(key)
+  const used = config.pools.flatMap(pool => {
+    const first = ports.find(({ key }) => leading.get(pool.name)?.has(key))
+    return first === undefined ? [] : { ...pool, servers: pool.servers.map(each => addPort(each, first)) }
+  })
+  const edit = await findEdit(proxy, config, probes)
+  const services: string[] = ports.map(({ key }) => key)
+  const sources: SourceReport[] = [reportSource(`the configuration of ${name}`)]
+  const request: WatchRequest = {
+    noteSource: each => sources.push(each),
+    proxy,
+    config,
+    services,
+    entrances: reached,
+    pools: cutPools(used, name, probes),
+    isEdited: edit?.isOfConfig === true,
+  }
+  const [{ pools: watched, full = new Map(), nearlyFull, findTraffic, ...rest }, change, rivals] =
+    await Promise.all([
+      proxy.reader.observe(request, probes, deadline),
+      edit && testChange(proxy, config, edit.time, probes, deadline),
+      findRivals(proxy.family, proxy.others, ports, probes, deadline),
+    ])
+  const pools: Pool[] = cutPools(watched, name, probes).map(pool => ({
+    ...pool,
+    services: ports.flatMap(({ key }) => (leading.get(pool.name)?.has(key) ? key : [])),
+    servers: pool.servers.map(({ link: _, ...server }) => server),
+  }))
+  const listSkipped = (key: 'forAcme' | 'foreign'): string[] | undefined => {
+    const names: string[] = [...new Set(reached.flatMap(each => each[key] ?? []))].filter(
+      each => !leading.has(each),
+    )
+    return names.length === 0 ? undefined : names.slice(0, mostOfWebsite)
+  }
+  const patterns: string[] = [...new Set(reached.flatMap(({ namePatterns = [] }) => namePatterns))]
+  const listServices = (frontend: string): string[] =>
+    services.filter(key => entrances.get(key)?.some(each => frontend === '' || each.name === frontend))
+  const isCut: boolean = websites.length > limits.websites
+  if (isCut) noteGap(`some websites of ${name}`, exceed(limits.websites), probes)
+  return {
+    name,
+    unit,
+    process: proxy.alias,
+    services,
+    websites: websites.slice(0, limits.websites).map(each => ({ ...each, traffic: findTraffic?.(each) })),
+    pools: nameUniquely(joinRoles(pools)).map(markBackups).map(publishPool),
+    hasUnknownPools:
+      pools.length < used.length || isCut || reached.some(({ gaps }) => gaps.length > 0) || undefined,
+    skippedPools: listSkipped('forAcme'),
+    foreignPools: listSkipped('foreign'),
+    namePatterns:
+      patterns.length === 0
+        ? undefined
+        : patterns.slice(0, mostOfWebsite).map(each => shorten(clean(each), 80)),
+    isEdited: request.isEdited || (await hasEditedList(proxy, config, probes)) || undefined,
+    certificateFiles: await examineCertificates(proxy, config, probes),
+    sources: limitSources(sources),
+    load: { id: proxy.started, seconds: Math.max(0, Math.round((deadline.today() - proxy.loaded) / 1000)) },
+    change,
+    rivals: rivals.length === 0 ? undefined : rivals,
+    ...rest,
+    full: [...full].flatMap(([frontend, limit]) => {
+      const own: string[] = listServices(frontend)
+      return own.length === 0 ? [] : { services: own, limit }
+    }),
+    nearlyFull: nearlyFull?.flatMap(each => {
+      const own = each.scope === 'pool' ? [...(leading.get(each.name) ?? [])] : listServices(each.name)
+      return own.length === 0 ? [] : { ...each, services: own }
+    }),
+    reload: unit && formatReload(proxy),
+    socket: config.statistics.find(({ isAdmin }) => isAdmin)?.address,
+    isScripted: ports.some(({ isScripted }) => isScripted),
+  }
+}
+
+/** A website that several services reach in the same way is listed once. @param entrances by the keys of services */
+function listWebsites(entrances: ReadonlyMap<string, readonly Entrance[]>): Website[] {
+  const found = new Map<string, Website & { readonly services: string[]; access?: Access[] }>()
+  for (const [key, own] of entrances)
+    for (const { access, ...whole } of own.flatMap(({ websites }) => websites)) {
+      const routes = [...new Map(whole.routes.map(each => [`${each.path} ${each.pool}`, each])).values()]
+      for (const names of splitNames(whole.names)) {
+        if (found.size > limits.websites) break
+        const website = { ...whole, names, routes: routes.slice(0, limits.backEnds) }
+        const known = found.getOrInsertComputed(JSON.stringify(website), () => ({ ...website, services: [] }))
+        if (known.services.includes(key)) continue
+        known.services.push(key)
+        if (access !== undefined) known.access = [...(known.access ?? []), { service: key, ...access }]
+      }
+    }
+  return [...found.values()]
+}
+
+/** A file may list hundreds of names for one pool. They count as several websites, so that none is lost. */
+function splitNames(names: readonly string[]): (readonly string[])[] {
+  const length: number = Math.max(1, Math.ceil(names.length / mostOfWebsite))
+  return Array.from({ length }, (_, at) => names.slice(at * mostOfWebsite, (at + 1) * mostOfWebsite))
+}
+
+/** A server of HAProxy without a port gets that of the client. */
+function addPort(server: ListedServer, { port }: OwnPort): ListedServer {
+  const endpoint = server.address.startsWith('/') ? undefined : parseEndpoint(server.address)
+  return endpoint === undefined || endpoint.port !== undefined || endpoint.host.includes(':')
+    ? server
+    : { ...server, address: `${endpoint.host}:${port}` }
+}
+
+function exceed(limit: number): Failure {
+  return failure('malformed', `it has more than the limit of ${formatCount(limit)}`)
+}
+
+function cutPools(pools: readonly ConfiguredPool[], program: string, probes: Probes): ConfiguredPool[] {
+  let left: number = limits.backEnds
+  const kept: ConfiguredPool[] = pools.filter(({ servers }) => {
+    left -= Math.max(1, servers.length)
+    return left >= 0
+  })
+  if (left < 0) noteGap(`some back ends of ${program}`, exceed(limits.backEnds), probes)
+  return kept
+}
+
+/** A name stands for one host. If pools use it for different ones, it becomes `POOL/NAME`, as in HAProxy. */
+function nameUniquely(pools: readonly Pool[]): Pool[] {
+  const hosts = new Map<string, Set<string>>()
+  for (const { name, address } of pools.flatMap(({ servers }) => servers))
+    hosts.getOrInsertComputed(name, () => new Set()).add(address.replace(/:\d+$/, ''))
+  return pools.map(pool => ({
+    ...pool,
+    servers: pool.servers.map(each =>
+      hosts.get(each.name)?.size === 1 ? each : { ...each, name: `${pool.name}/${each.name}` },
+    ),
+  }))
+}
+
+/** Only its log shows what is wrong inside any other program. */
+async function gatherOthers(
+  ports: readonly OwnPort[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<ProgramFacts[]> {
+  if (!(await probes.describeFile('/run/systemd/system')).ok) return []
+  const listeners = await listListeners(new Set(ports.map(({ port }) => port)), probes, deadline)
+  const byUnit = Map.groupBy(ports, ({ port }) => {
+    const [only, other] = new Set(listeners.flatMap(each => (each.port === port ? [each.unit] : [])))
+    return other === undefined ? only : undefined
+  })
+  const found = [...byUnit].slice(0, mostUnits).map(async ([unit, own]): Promise<ProgramFacts[]> => {
+    if (unit === undefined) return []
+    const lines = await readUnitLog(unit, false, probes, deadline)
+    const now: number = deadline.today()
+    const services: string[] = own.map(({ key }) => key)
+    const isScripted: boolean = own.some(each => each.isScripted)
+    const error = findFrequentError(selectErrors(lines, now - recentMs), now)
+    return [{ name: unit, unit, services, websites: [], pools: [], error, isScripted }]
+  })
+  return (await Promise.all(found)).flat()
+}

@@ -1,0 +1,67 @@
+/** The kernel spreads the clients of a port over all its sockets. So an old proxy that has missed its end still gets some. */
+
+import type { Deadline } from '@lvs/plugin'
+import { look } from '#core/action.ts'
+import { parseAddress } from '#core/address.ts'
+import type { Listener } from '#parsers/host/parse-sockets.ts'
+import { isWildcard } from '#parsers/host/socket.ts'
+import { noteGap } from '#probe/gaps.ts'
+import { listListeners } from '#probe/host/listeners.ts'
+import { failure } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
+import type { Rival } from '../program.ts'
+
+/** The first process of a proxy, with its workers. */
+export interface Family {
+  readonly pid: number
+  readonly members: readonly number[]
+  /** In milliseconds since the epoch. */
+  readonly started: number
+}
+
+interface Port {
+  readonly key: string
+  readonly vip: string
+  readonly port: number
+}
+
+/** During a reload, both proxies listen for a moment. */
+const handoverMs: number = 2_000
+
+/** The other proxies that have a socket of their own at the same address and port. */
+export async function findRivals(
+  own: Family,
+  others: readonly Family[],
+  ports: readonly Port[],
+  probes: Pick<Probes, 'command' | 'noteGap'>,
+  deadline: Deadline,
+): Promise<Rival[]> {
+  const isSettled = ({ started }: Family): boolean => deadline.today() - started > handoverMs
+  if (!isSettled(own) || !others.some(isSettled)) return []
+  const listeners: Listener[] = await listListeners(new Set(ports.map(({ port }) => port)), probes, deadline)
+  const hidden: Listener[] = listeners.filter(({ processes }) => processes.length === 0)
+  // Only a port with several sockets can have several owners.
+  if (new Set(hidden.map(({ address, port }) => `${address} ${port}`)).size < hidden.length) {
+    const text: string = 'a port has several sockets, but this user does not see their processes'
+    noteGap('whether a proxy runs twice', failure('denied', text, [look('Run as root', 'ss -lntp')]), probes)
+  }
+  const has = ({ members }: Family, { processes }: Listener): boolean =>
+    processes.some(({ pid }) => members.includes(pid))
+  return others.filter(isSettled).flatMap(other => {
+    const shared: Listener[] = listeners.filter(
+      one =>
+        has(other, one) &&
+        !has(own, one) &&
+        listeners.some(each => has(own, each) && each.address === one.address && each.port === one.port),
+    )
+    const services: string[] = ports.flatMap(each => (shared.some(one => isFor(one, each)) ? each.key : []))
+    return services.length === 0
+      ? []
+      : { pids: [other, own].toSorted((a, b) => a.started - b.started).map(({ pid }) => pid), services }
+  })
+}
+
+function isFor(listener: Listener, { vip, port }: Port): boolean {
+  const address: string | undefined = parseAddress(listener.address.replace(/^\[|\]?(?:%.*)?$/g, ''))?.text
+  return listener.port === port && (address === undefined || address === vip || isWildcard({ address }))
+}

@@ -1,0 +1,212 @@
+/** Finds the running proxies, and reads their files. */
+
+import type { Deadline } from '@lvs/plugin'
+import { fix } from '#core/action.ts'
+import { limits } from '#core/limits.ts'
+import { parseContainerName, parseStarter } from '#parsers/host/cgroup.ts'
+import { isAlive, type Process } from '#parsers/host/processes.ts'
+import { refuseSight } from '#probe/distrust.ts'
+import { noteGap } from '#probe/gaps.ts'
+import {
+  isStartedByRoot,
+  listProcesses,
+  readCommandLine,
+  readNetwork,
+  readUptime,
+} from '#probe/host/processes.ts'
+import { readUnitProperties } from '#probe/host/systemd.ts'
+import { readTextFile } from '#probe/host/text-file.ts'
+import { failure, type Outcome, success } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
+import { readShared } from '#probe/share.ts'
+import type { Balancer } from '../balancer.ts'
+import { balancers } from '../balancers.ts'
+import { listPoolNames } from '../tree.ts'
+import { ProxyFiles } from './files.ts'
+import type { Entrance, LocatedConfig, ProxyConfig, ProxyReader, RunningProxy } from './proxy.ts'
+import type { Family } from './rivals.ts'
+
+export interface FoundProxy extends RunningProxy {
+  readonly config: Outcome<LocatedConfig>
+  /** The name of its process, if that is not the usual one. */
+  readonly alias: string | undefined
+  readonly family: Family
+  /** All other proxies of this host, also older ones with the same files. */
+  readonly others: readonly Family[]
+}
+
+const mostProxies: number = 10
+const mostFamilies: number = 20
+const forksItself = /^(?:keepalived|sshd.*|cron|sudo|(?:ba|da)?sh|nrpe)$/
+const startsOthers = /^(?:crond?|sshd?|rc-local|keepalived.*|supervisord?|pacemaker)\.service$/
+
+/** Those of this network namespace. Checks that run together share the result. */
+export async function findProxies(probes: Probes, deadline: Deadline): Promise<FoundProxy[]> {
+  const found = await readShared('proxies', () => readProxies(probes, deadline), probes)
+  if (found.ok) return found.value
+  // Without /proc, the checks of the sockets already fail.
+  if (found.kind !== 'missing') noteGap('the proxies', found, probes)
+  return []
+}
+
+export async function listEntrances(probes: Probes, deadline: Deadline): Promise<Entrance[]> {
+  return (await findProxies(probes, deadline)).flatMap(({ config }) =>
+    config.ok ? config.value.entrances : [],
+  )
+}
+
+/** The ports on each address that lead to pools. */
+export function listProxiedPorts(all: readonly Entrance[]): number[] {
+  const ports = all.flatMap(({ address, websites, ports: [port] }) =>
+    address || listPoolNames(websites).length === 0 || port > 65_535 ? [] : port,
+  )
+  return [...new Set(ports)]
+}
+
+async function readProxies(probes: Probes, deadline: Deadline): Promise<Outcome<FoundProxy[]>> {
+  const read = await listProcesses(probes)
+  if (!read.ok) return read
+  const all: Process[] = read.value.filter(isAlive)
+  const known = new Map<number, Balancer>(await findRenamed(all, probes))
+  for (const { pid, name } of all) {
+    const balancer: Balancer | undefined = balancers.find(({ proxy }) => proxy?.process === name)
+    if (balancer !== undefined) known.set(pid, balancer)
+  }
+  const own: Process[] = all
+    .filter(({ pid }) => known.has(pid))
+    .toSorted((one, other) => other.started - one.started)
+  if (own.length === 0) return success([])
+  const uptime = await readUptime(probes)
+  if (!uptime.ok) return uptime
+  const boot: number = deadline.today() - uptime.value * 1000
+  const pids = new Set(own.map(({ pid }) => pid))
+  const masters: Master[] = []
+  for (const each of own.filter(({ parent }) => !pids.has(parent)))
+    masters.push(await describeMaster(each, probes, deadline))
+  // Processes that only have the name of a proxy must not displace the real one.
+  masters.sort((one, other) => Number(other.isGenuine) - Number(one.isGenuine))
+  const found = new Map<string, FoundProxy>()
+  const listChildren = (master: Process): Process[] => own.filter(({ parent }) => parent === master.pid)
+  const toFamily = (master: Process): Family => ({
+    pid: master.pid,
+    members: [master, ...listChildren(master)].map(({ pid }) => pid),
+    started: boot + master.started * 1000,
+  })
+  const chosen: Master[] = masters.slice(0, mostProxies)
+  for (const master of chosen) {
+    const proxy = await readProxy(known.get(master.pid), master, listChildren(master), boot, probes)
+    const others: Family[] = chosen.filter(each => each !== master).map(toFamily)
+    // After a reload, an older HAProxy finishes its connections.
+    if (proxy !== undefined)
+      found.getOrInsert(proxy.paths.join(), { ...proxy, family: toFamily(master), others })
+  }
+  return success([...found.values()])
+}
+
+/** The processes of a proxy under another name, such as OpenResty. Only root may start one, because each user can choose a title. */
+async function findRenamed(all: readonly Process[], probes: Probes): Promise<[pid: number, Balancer][]> {
+  const byPid = new Map(all.map(each => [each.pid, each]))
+  const isWorker = ({ name, parent }: Process): boolean =>
+    byPid.get(parent)?.name === name &&
+    !forksItself.test(name) &&
+    !balancers.some(({ proxy }) => proxy?.process === name)
+  const found: [number, Balancer][] = []
+  for (const [master, workers] of [...Map.groupBy(all.filter(isWorker), ({ parent }) => parent)].slice(
+    0,
+    mostFamilies,
+  )) {
+    const [title = ''] = await readCommandLine(master, probes)
+    const balancer = balancers.find(
+      ({ proxy }) => proxy?.title !== undefined && title.startsWith(proxy.title),
+    )
+    if (balancer !== undefined && (await isStartedByRoot(master, probes)))
+      for (const pid of [master, ...workers.map(each => each.pid)]) found.push([pid, balancer])
+  }
+  return found
+}
+
+/** The first process of a proxy. */
+interface Master extends Process, Pick<RunningProxy, 'unit' | 'isGenuine'> {
+  readonly isContained: boolean
+}
+
+async function describeMaster(process: Process, probes: Probes, deadline: Deadline): Promise<Master> {
+  const groups = await readTextFile(`/proc/${process.pid}/cgroup`, 65_536, probes)
+  const starter: string | undefined = groups.ok ? parseStarter(groups.value) : undefined
+  const unit = starter?.endsWith('.service') && !startsOthers.test(starter) ? starter : undefined
+  const isMain = async (name: string): Promise<boolean> =>
+    name.replace(/(?:@.*)?\.service$/, '') === process.name &&
+    (await readUnitProperties(name, ['MainPID'], probes, deadline)).get('MainPID') === `${process.pid}`
+  return {
+    ...process,
+    unit,
+    isGenuine: (await isStartedByRoot(process.pid, probes)) || (unit !== undefined && (await isMain(unit))),
+    isContained: Boolean(groups.ok && parseContainerName(groups.value) && starter?.endsWith('.scope')),
+  }
+}
+
+/** @param children the newest first */
+async function readProxy(
+  balancer: Balancer | undefined,
+  master: Master,
+  children: readonly Process[],
+  boot: number,
+  probes: Probes,
+): Promise<Omit<FoundProxy, 'family' | 'others'> | undefined> {
+  const { pid, unit, isGenuine } = master
+  const reader: ProxyReader | undefined = await balancer?.proxy?.loadReader()
+  const command = reader?.readCommand(await readCommandLine(pid, probes))
+  if (balancer === undefined || reader === undefined || command === undefined) return undefined
+  const { words, paths } = command
+  if ((await readNetwork(pid, probes)) === 'other' || !(isGenuine || (await belongToRoot(paths, probes))))
+    return undefined
+  const worker: Process = (await reader.findWorker(children, probes)) ?? master
+  const reason: string = `process ${pid} is neither root nor the main process of ${master.name}.service`
+  const files = new ProxyFiles(probes, isGenuine ? undefined : refuseSight(reason))
+  const config = master.isContained
+    ? failure('missing', 'it runs in a container')
+    : await readConfig(reader, paths, files)
+  return {
+    name: balancer.name,
+    process: balancer.proxy?.process ?? '',
+    alias: master.name === balancer.proxy?.process ? undefined : master.name,
+    reader,
+    unit,
+    words,
+    isGenuine,
+    distrust: files.distrust,
+    runsCode: files.runsCode,
+    worker: worker.pid,
+    loaded: boot + worker.started * 1000,
+    started: worker.started,
+    paths,
+    config,
+  }
+}
+
+/** A daemon gives up root. But every user can start a process with its name, and with a file of their own. */
+async function belongToRoot(paths: readonly string[], probes: Probes): Promise<boolean> {
+  if (!areAbsolute(paths)) return false
+  const files = await Promise.all(paths.slice(0, limits.proxyFiles).map(each => probes.describeFile(each)))
+  return files.every(each => each.ok && each.value.changeable.length === 0)
+}
+
+function areAbsolute(paths: readonly string[]): boolean {
+  return paths.length > 0 && paths.every(each => each.startsWith('/'))
+}
+
+export async function readConfig(
+  reader: ProxyReader,
+  paths: readonly string[],
+  files: ProxyFiles,
+): Promise<FoundProxy['config']> {
+  if (!areAbsolute(paths))
+    return failure('missing', 'it was started with a relative path', [
+      fix('Start it with the whole path of its file'),
+    ])
+  const config: ProxyConfig = await reader.readConfig(paths, files)
+  return (
+    files.problem ??
+    success({ ...config, files: [...files.paths], listed: [...files.listed], pasted: files.pasted })
+  )
+}

@@ -1,0 +1,55 @@
+/** Any word in the files of a proxy may be a password. So a line only shows the words that its keyword is known to take. */
+import { omission, type Setting, withChecksum } from '#core/setting.ts'
+
+export interface Vocabulary {
+  /** Keywords that take names, addresses and paths. */
+  readonly withNames: RegExp
+  /** Keywords that take numbers, sizes and times. */
+  readonly withNumbers: RegExp
+  /** All other known keywords. They only show fixed words, and the status of an answer. */
+  readonly withSecrets: RegExp
+  readonly fixedWords: ReadonlySet<string>
+}
+
+export function listWords(text: string): ReadonlySet<string> {
+  return new Set(text.trim().split(/\s+/))
+}
+
+const amount: RegExp = /^(?:[a-z_]{1,20}=)?\d{1,10}(?:[kmgshd]|[mu]s|r\/[sm])?$/i
+const endpoint: RegExp = /^(?:(?:\d{1,3}\.){3}\d{1,3}|\[[\da-f:]{2,40}\]|\*|::)?(?:[:/]\d{1,5})?$/
+const hostOrName: RegExp = /^(?:(?:https?|grpcs?):\/\/)?(?:\[[\da-f:]{2,40}\]|[\w.*-]{1,100})?(?::\d{1,5})?/
+/** A secret URL has a long or an odd word. */
+const plainPath: RegExp = /^(?:\/(?:[a-z_.-]{1,15}\d?)?){0,6}$/
+
+/**
+ * @param words the keyword first
+ * @param declared for each word after the keyword, whether the line declares it as a website or a folder
+ */
+export function describeLine(
+  [keyword = '', ...words]: readonly string[],
+  { withNames, withNumbers, withSecrets, fixedWords }: Vocabulary,
+  declared: readonly boolean[] = [],
+): Pick<Setting, 'name' | 'value'> {
+  const whole: string = words.join(' ')
+  const takesSecrets: boolean = withSecrets.test(keyword)
+  const takesNames: boolean = withNames.test(keyword)
+  const takesNumbers: boolean = withNumbers.test(keyword) && !/passw|secret/.test(keyword)
+  if (!takesSecrets && !takesNames && !takesNumbers) return describeUnknown([keyword, ...words])
+  const kept: string[] = []
+  const isPublic = (word: string, at: number): boolean => {
+    if (fixedWords.has(word) || declared[at]) return true
+    if (takesSecrets && !takesNames) return /^[1-5]\d\d$/.test(word)
+    // A number after an unknown option may be a password.
+    if (amount.test(word) || endpoint.test(word)) return word.includes('=') || kept.at(-1) !== omission
+    return takesNames && at < 2 && plainPath.test(word.replace(hostOrName, ''))
+  }
+  for (const [at, word] of words.entries())
+    if (isPublic(word, at)) kept.push(word)
+    else if (kept.at(-1) !== omission) kept.push(omission)
+  const shown: string = kept.join(' ')
+  return { name: keyword, value: shown === whole ? shown : withChecksum(shown, whole) }
+}
+
+export function describeUnknown(words: readonly string[]): Pick<Setting, 'name' | 'value'> {
+  return { name: 'a line', value: withChecksum('', words.join(' ')) }
+}

@@ -1,0 +1,162 @@
+/** Turns counters that only rise into traffic. If requests have failed, it reads again, to see whether they still do. */
+import { type Deadline, remaining } from '@lvs/plugin'
+import { pause } from '#probe/pause.ts'
+import type { Probes } from '#probe/probes.ts'
+import { continueTraffic, type Memory, recallTraffic } from './memory.ts'
+import {
+  failureKinds,
+  fewestFailures,
+  longestLookSeconds,
+  presentSeconds,
+  type RequestFailure,
+  roundSeconds,
+  type Stretch,
+  shareOf,
+  sumStretches,
+  type Traffic,
+  type TrafficSource,
+} from './traffic.ts'
+
+export interface Counts {
+  readonly requests: number
+  /** Each failed request is in one of them. */
+  readonly failures: Readonly<Partial<Record<RequestFailure['kind'], number>>>
+  /** The mean time of the last requests. */
+  readonly ms?: number | undefined
+}
+
+export interface Reading {
+  /** It changes when all counters begin again, as after a reload or a boot. */
+  readonly run: string
+  /** Since then. undefined if that is unknown. */
+  readonly seconds?: number | undefined
+  readonly counts: ReadonlyMap<string, Counts>
+}
+
+export interface CounterSource {
+  /** A part of a file name. */
+  readonly name: string
+  readonly source: TrafficSource
+  /** Just taken. */
+  readonly first: Reading
+  /** Taken a moment before. Without a past, it spares the pause. */
+  readonly earlier?: Taken | undefined
+  /** It does not read again for a lower share of failures. */
+  readonly leastShare?: number
+  readonly readAgain?: () => Promise<Reading | undefined>
+  /** The mean time between two readings, if `ms` of the later one also contains older requests. */
+  readonly measure?: (after: Counts, before: Counts) => number | undefined
+}
+
+interface Taken extends Reading {
+  /** Milliseconds since the epoch. */
+  readonly time: number
+}
+
+interface StoredReading {
+  readonly run: string
+  readonly counts: readonly (readonly [string, Counts])[]
+}
+
+/** Milliseconds before each further reading. */
+const pauses: readonly number[] = [1_000, 2_000]
+/** Milliseconds for all that follows the last reading. */
+const reserve: number = 3_000
+/** Until the usual share of failures is known. A healthy website may have it, and must not slow down the look. */
+const assumedShare: number = 0.015
+const nothing: Counts = { requests: 0, failures: {} }
+
+export async function followCounters(
+  { name, source, first, earlier, leastShare = 0.005, readAgain, measure }: CounterSource,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Map<string, Traffic>> {
+  let last: Taken = { ...first, time: deadline.today() }
+  const memory = await recallTraffic<StoredReading>(name, probes, deadline)
+  const start: Taken | undefined = findStart(memory, last) ?? earlier
+  const taken: Taken[] = start === undefined ? [last] : [last, start]
+  for (const milliseconds of readAgain === undefined ? [] : pauses) {
+    if (!needsMore(taken, memory, leastShare) || remaining(deadline) < milliseconds + reserve) break
+    await pause(milliseconds, deadline)
+    const next: Reading | undefined = await readAgain?.()
+    // A failed reading loses no request, because the next run counts from the last good one.
+    if (next?.run !== first.run) break
+    last = { ...next, time: deadline.today() }
+    taken.unshift(last)
+  }
+  const stretches = new Map([...last.counts.keys()].map(key => [key, listStretches(key, taken, measure)]))
+  const own: StoredReading = { run: last.run, counts: [...last.counts] }
+  return continueTraffic(memory, { source, time: last.time, stretches, own })
+}
+
+/** The reading of the last look, or else the moment at which all counters were zero. */
+function findStart({ time = 0, own }: Memory<StoredReading>, now: Taken): Taken | undefined {
+  if (own?.run === now.run && now.time - time <= longestLookSeconds * 1000 && Array.isArray(own.counts))
+    return { run: own.run, counts: new Map(own.counts), time }
+  if (now.seconds === undefined) return undefined
+  // Without any failure, a long time shows as much as a short one.
+  const isClean: boolean = now.counts.values().every(each => countFailed(each) === 0)
+  if (now.seconds > longestLookSeconds && !isClean) return undefined
+  const counts = new Map([...now.counts.keys()].map(key => [key, nothing]))
+  return { run: now.run, counts, time: now.time - now.seconds * 1000 }
+}
+
+export function countFailed({ failures }: Counts): number {
+  return failureKinds.reduce((sum, kind) => sum + (failures[kind] ?? 0), 0)
+}
+
+/** @param taken the newest first */
+function needsMore(
+  taken: readonly Taken[],
+  { subjects, time = 0 }: Memory<StoredReading>,
+  leastShare: number,
+): boolean {
+  const [last] = taken
+  if (last === undefined || taken.length === 1) return true
+  return last.counts.keys().some(key => {
+    const kept = subjects.get(key)
+    const recent = kept?.stretches.filter(({ age }) => age + (last.time - time) / 1000 < presentSeconds) ?? []
+    const sum: Stretch = sumStretches([...listStretches(key, taken), ...recent])
+    // A short stretch has few failures, even during a fault.
+    const fewest: number = sum.seconds < 2 ? 1 : fewestFailures - 2
+    return (
+      sum.failed >= fewest && shareOf(sum) >= Math.max(leastShare, 2 * (kept?.usual?.share ?? assumedShare))
+    )
+  })
+}
+
+function listStretches(key: string, taken: readonly Taken[], measure?: CounterSource['measure']): Stretch[] {
+  const now: number = taken[0]?.time ?? 0
+  return taken.flatMap((later, at): Stretch | [] => {
+    const earlier: Taken | undefined = taken[at + 1]
+    const [before, after] = [earlier, later].map(each => each?.counts.get(key))
+    if (earlier === undefined || before === undefined || after === undefined) return []
+    const age: number = roundSeconds((now - later.time) / 1000)
+    const ms: number | undefined =
+      measure && after.requests > before.requests ? measure(after, before) : after.ms
+    return subtract({ ...after, ms }, before, {
+      age,
+      seconds: roundSeconds((later.time - earlier.time) / 1000),
+    })
+  })
+}
+
+/** Counters that have fallen were cleared, at an unknown time. */
+function subtract(after: Counts, before: Counts, time: Pick<Stretch, 'age' | 'seconds'>): Stretch | [] {
+  const rises = failureKinds.map(kind => ({
+    kind,
+    by: (after.failures[kind] ?? 0) - (before.failures?.[kind] ?? 0),
+  }))
+  const requests: number = after.requests - before.requests
+  const failed: number = rises.reduce((sum, { by }) => sum + by, 0)
+  if (!(requests >= 0 && failed >= 0)) return []
+  const [most] = rises.toSorted((one, other) => other.by - one.by)
+  return {
+    ...time,
+    // A request may fail in a later stretch than that of its beginning.
+    requests: Math.max(requests, failed),
+    failed,
+    failure: most && failed > 0 ? { kind: most.kind } : undefined,
+    ms: requests > 0 ? after.ms : undefined,
+  }
+}

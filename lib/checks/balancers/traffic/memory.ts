@@ -1,0 +1,233 @@
+/** A host keeps its traffic from one look to the next. So each caller gets the same past, whichever user or host it is. */
+
+import type { Deadline } from '@lvs/plugin'
+import { openStored, type StoredFile } from '#probe/files/stored-file.ts'
+import type { Probes } from '#probe/probes.ts'
+import type { Pool } from '../tree.ts'
+import { calmStretches, continuePast, mayAlarm, shortenPast, sumPast } from './past.ts'
+import {
+  countIdle,
+  courseSeconds,
+  fewestFailures,
+  maxPastStretches,
+  mostStretches,
+  type PastStretch,
+  roundSeconds,
+  type Stretch,
+  shareOf,
+  slowMs,
+  sumPresent,
+  sumStretches,
+  type Traffic,
+  type TrafficSource,
+  type Usual,
+  usualLimit,
+} from './traffic.ts'
+
+/** For a whole program. The name of a pool has no space. */
+export const keyOfAll: string = 'all requests'
+
+/** Servers have the key of their pool, a line break, and their own name. */
+export function keyOfServer(pool: string, server: string): string {
+  return `${pool}\n${server}`
+}
+
+/** Returns the key of the pool of a server, and any other key as it is. */
+export function poolOf(key: string): string {
+  const end: number = key.indexOf('\n')
+  return end < 0 ? key : key.slice(0, end)
+}
+
+/** The traffic of a real server in one virtual server. */
+export interface ServerTraffic {
+  /** As formatService() writes it. */
+  readonly service: string
+  /** `192.0.2.21:80` */
+  readonly server: string
+  readonly traffic: readonly Traffic[]
+}
+
+export function listByServer(all: Iterable<readonly [key: string, Traffic]>): ServerTraffic[] {
+  return [...Map.groupBy(all, ([key]) => key)].map(([key, own]) => {
+    const [service = '', server = ''] = key.split('\n')
+    return { service, server, traffic: own.map(([, traffic]) => traffic) }
+  })
+}
+
+interface Kept {
+  /** Their ages count from the time of the file. */
+  readonly stretches: readonly Stretch[]
+  readonly past?: readonly PastStretch[] | undefined
+  readonly usual?: Usual | undefined
+}
+
+interface Saved<Own> {
+  readonly time: number
+  readonly subjects: readonly (readonly [key: string, Kept])[]
+  readonly own?: Own | undefined
+}
+
+export interface Memory<Own> {
+  /** undefined if the network namespace is unknown. */
+  readonly file: StoredFile<Saved<Own>> | undefined
+  /** Milliseconds since the epoch. undefined without an earlier look. */
+  readonly time?: number
+  readonly subjects: ReadonlyMap<string, Kept>
+  /** What the source itself has kept. */
+  readonly own?: Own | undefined
+}
+
+/** The usual values follow a change within about so many seconds. */
+const learningSeconds: number = 1_800
+/** The requests that a look needs to change them. */
+const fewestToLearn: number = 50
+
+/** Several network namespaces may share a store. Returns undefined if ours is unknown. */
+export async function openOfNamespace<Content>(
+  kind: 'traffic' | 'visitors',
+  name: string,
+  probes: Probes,
+): Promise<StoredFile<Content> | undefined> {
+  const namespace = await probes.describeFile('/proc/self/ns/net')
+  return namespace.ok ? openStored<Content>(kind, `${name}-${namespace.value.inode}`, probes) : undefined
+}
+
+/** @param name tells this source from the others of its host */
+export async function recallTraffic<Own = never>(
+  name: string,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Memory<Own>> {
+  const file = await openOfNamespace<Saved<Own>>('traffic', name, probes)
+  const saved: Saved<Own> | undefined = await file?.load()
+  if (saved === undefined || !file?.isFresh(saved.time, deadline.today()))
+    return { file, subjects: new Map() }
+  return { file, time: saved.time, subjects: new Map(saved.subjects), own: saved.own }
+}
+
+/** What one look has seen. */
+export interface News<Own> {
+  readonly source: TrafficSource
+  /** Their ages count from this time, in milliseconds since the epoch. */
+  readonly time: number
+  /** The newest first. A subject without any is forgotten. */
+  readonly stretches: ReadonlyMap<string, readonly Stretch[]>
+  /** A log gets them from its visits. */
+  readonly pasts?: ReadonlyMap<string, readonly PastStretch[]>
+  readonly own?: Own | undefined
+}
+
+/** Joins the news with the past, and keeps both for the next look. */
+export async function continueTraffic<Own>(
+  memory: Memory<Own>,
+  { source, time, stretches, pasts, own }: News<Own>,
+): Promise<Map<string, Traffic>> {
+  const pause: number = (time - (memory.time ?? time)) / 1000
+  const all = [...stretches].map(([key, fresh]) => {
+    const earlier: Kept | undefined = memory.subjects.get(key)
+    const past = pasts?.get(key) ?? followPast(source, fresh, earlier, pause)
+    return { key, stretches: addEarlier(fresh, earlier?.stretches ?? [], pause), past, usual: earlier?.usual }
+  })
+  const subjects = all.map(({ key, ...each }): [string, Kept] => [
+    key,
+    { stretches: joinCalm(each.stretches), past: pasts ? undefined : each.past, usual: learn(each, pause) },
+  ])
+  await memory.file?.save({ time, subjects, own })
+  // The judge compares the servers of a pool within the same seconds.
+  const alarming = new Set(all.flatMap(({ key, past }) => (mayAlarm(past) ? poolOf(key) : [])))
+  const restless = new Set(all.flatMap(({ key, ...each }) => (isCalm(each) ? [] : poolOf(key))))
+  return new Map(
+    all.map(({ key, ...each }) => [
+      key,
+      {
+        source,
+        usual: each.usual,
+        stretches: restless.has(poolOf(key)) ? each.stretches : condense(each),
+        past:
+          each.past && shortenPast(each.past, alarming.has(poolOf(key)) ? maxPastStretches : calmStretches),
+      },
+    ]),
+  )
+}
+
+/** A director may have thousands of real servers, so connections only keep a past with failures. */
+function followPast(
+  source: TrafficSource,
+  fresh: readonly Stretch[],
+  earlier: Kept | undefined,
+  pause: number,
+): Stretch[] | undefined {
+  if (source !== 'counters' && source !== 'connections') return undefined
+  const past: Stretch[] = continuePast(fresh, earlier?.past ?? earlier?.stretches, pause)
+  return source === 'counters' || sumStretches(past).failed >= fewestFailures ? past : undefined
+}
+
+function addEarlier(fresh: readonly Stretch[], earlier: readonly Stretch[], pause: number): Stretch[] {
+  const { age, seconds } = sumStretches(fresh)
+  const older: Stretch[] = earlier
+    .map(each => ({ ...each, age: roundSeconds(each.age + pause) }))
+    .filter(each => each.age > age + seconds - 0.5 && each.age < courseSeconds)
+  return shortenPast([...fresh, ...older], mostStretches)
+}
+
+/** No limit could make a fault of it. */
+function isCalm({ stretches }: Kept): boolean {
+  const { failed, denied = 0 } = sumStretches(stretches)
+  const hasFailures: boolean = failed >= fewestFailures && stretches.some(each => shareOf(each) >= 0.005)
+  return !hasFailures && denied < fewestFailures && stretches.every(({ ms = 0 }) => ms < slowMs)
+}
+
+/** About the last minute. It still shows whether the clients have stopped coming. */
+function condense({ stretches }: Kept): Stretch[] {
+  const end: number = countIdle({ stretches })
+  return (end > 0 ? [stretches.slice(0, end), stretches.slice(end)] : [stretches]).map(part =>
+    sumPresent({ stretches: part }),
+  )
+}
+
+/** Keeps the file small. */
+function joinCalm(all: readonly Stretch[]): Stretch[] {
+  const joined: Stretch[] = []
+  for (const each of all) {
+    const pair: Stretch[] = [...joined.slice(-1), each]
+    const sum: Stretch = sumStretches(pair)
+    const isJoined: boolean = sum.failed === 0 && sum.seconds <= 30 && isCalm({ stretches: pair })
+    if (isJoined) joined.splice(-1, 1, sum)
+    else joined.push(each)
+  }
+  return joined
+}
+
+/** @param pause seconds since the last look */
+function learn({ stretches, past = [], usual }: Kept, pause: number): Usual | undefined {
+  const present: Stretch = sumPresent({ stretches })
+  if (shareOf(present) >= usualLimit) return usual
+  if (present.requests < fewestToLearn) {
+    // Thin traffic never has enough requests in one minute.
+    const { timed = 0, ms } = sumPast(usual?.ms === undefined ? past : [])
+    return timed < fewestFailures ? usual : { ...usual, ms }
+  }
+  const weight: number = Math.min(0.2, pause / learningSeconds)
+  const follow = (old: number | undefined, now: number): number =>
+    Number((old === undefined ? now : old + (now - old) * weight).toPrecision(3))
+  const { ms } = present
+  const isUsual: boolean =
+    ms !== undefined && (usual?.ms === undefined || ms < Math.max(slowMs, 3 * usual.ms))
+  return {
+    share: follow(usual?.share, shareOf(present)),
+    ms: isUsual ? follow(usual?.ms, ms ?? 0) : usual?.ms,
+  }
+}
+
+/** Adds the traffic of each pool, of each server and of all requests. `find` returns the traffic of a key. */
+export function attachTraffic<Own extends Pick<Pool, 'name' | 'servers'>>(
+  pools: readonly Own[],
+  find: (key: string) => Traffic[] | undefined,
+): { readonly pools: Own[]; readonly traffic: Traffic[] | undefined } {
+  const own = pools.map(pool => ({
+    ...pool,
+    traffic: find(pool.name),
+    servers: pool.servers.map(each => ({ ...each, traffic: find(keyOfServer(pool.name, each.name)) })),
+  }))
+  return { pools: own, traffic: find(keyOfAll) }
+}

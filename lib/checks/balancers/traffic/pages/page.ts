@@ -1,0 +1,140 @@
+/** The pages of a log, each with its past. A status or a time may be normal for one page, but a fault for another. */
+
+import { checksum } from '#core/checksum.ts'
+import { groupAlike } from '#core/group-alike.ts'
+import type { LoggedRequest } from '../logged-request.ts'
+import { poolOf } from '../memory.ts'
+import { presentSeconds } from '../traffic.ts'
+
+/** What a host keeps about a page that has worked. Its times are milliseconds since the epoch. */
+export interface KnownPage {
+  /** Of its path. */
+  readonly checksum: number
+  readonly scopes: readonly string[]
+  /** Of its last success, and of its first. */
+  readonly time: number
+  readonly first?: number | undefined
+  readonly isLost?: true | undefined
+  /** Of the configuration with which it has worked. */
+  readonly size?: LoadedConfig['size'] | undefined
+  /** When it has last had many clients. */
+  readonly busy?: number | undefined
+  readonly isQuick?: boolean | undefined
+  readonly isSlowByDesign?: boolean | undefined
+}
+
+export interface LoadedConfig {
+  /** Milliseconds since the epoch. */
+  readonly time: number
+  readonly size: { readonly websites: number; readonly pools: number }
+}
+
+export interface Page {
+  readonly name: string
+  /** Both have the oldest first, and no request that has failed for another reason. */
+  readonly served: readonly LoggedRequest[]
+  readonly unserved: readonly LoggedRequest[]
+  /** Those in which it has worked. */
+  readonly scopes: readonly string[]
+  readonly known: KnownPage | undefined
+}
+
+/** Fewer clients may have habits of their own, or a ban. */
+export const fewestClients: number = 3
+/** A busy page has so many requests in a minute. */
+export const fewestOfBusy: number = 10
+const most = { pages: 300, scopes: 20 }
+/** After so many milliseconds, a page counts as changed on purpose. */
+const keptMs: number = 86_400_000
+
+export function selectKnown(stored: readonly KnownPage[] | undefined, now: number): KnownPage[] {
+  return (Array.isArray(stored) ? stored : []).filter(
+    each => Array.isArray(each?.scopes) && Math.abs(now - each.time) < keptMs,
+  )
+}
+
+export function listPages(
+  requests: readonly LoggedRequest[],
+  known: readonly KnownPage[],
+  config?: LoadedConfig,
+): Page[] {
+  const byChecksum = new Map(known.map(each => [each.checksum, each]))
+  const hasFewer = (part: keyof LoadedConfig['size'], page: KnownPage | undefined): boolean =>
+    Number(config?.size[part]) < Number(page?.size?.[part])
+  const hasShrunk: boolean = known.some(each => hasFewer('pools', each) || hasFewer('websites', each))
+  const usable = requests.filter(({ failure }) => !failure).sort((one, other) => one.time - other.time)
+  return [...Map.groupBy(usable, namePage)].map(([name, own]) => {
+    const served: LoggedRequest[] = own.filter(isServed)
+    const earlier: KnownPage | undefined = byChecksum.get(checksum(name))
+    // A typo removes nothing. After a 503, a pool that has only lost its website is more likely a mistake.
+    const isRemoved: boolean =
+      hasFewer('pools', earlier) || (hasFewer('websites', earlier) && own.at(-1)?.status !== 503)
+    // The adapter has assigned the lines before a reload by the new routes.
+    const begin: number = earlier || hasShrunk ? (config?.time ?? 0) : 0
+    const present: string[] = served.filter(({ time }) => time >= begin).map(scopeOf)
+    const scopes: string[] = [...new Set([...present, ...(isRemoved ? [] : (earlier?.scopes ?? []))])]
+    return { name, served, unserved: own.filter(each => !isServed(each)), scopes, known: earlier }
+  })
+}
+
+/** `/orders/17` and `/orders/18` are one page. */
+export function namePage({ path = '' }: LoggedRequest): string {
+  return path.replace(/\/(?:\d+|[\da-f-]{16,})(?=\/|$)/g, '/0')
+}
+
+function isServed({ status = 0, keys }: LoggedRequest): boolean {
+  return keys.length > 0 && (status === 304 || (status >= 200 && status < 300))
+}
+
+/** Its pool, or else the smallest subject that the log shows. */
+export function scopeOf({ keys }: Pick<LoggedRequest, 'keys'>): string {
+  return poolOf(keys.at(-1) ?? '')
+}
+
+export function collectClients(requests: readonly LoggedRequest[]): Set<string | undefined> {
+  return new Set(requests.map(({ client }) => client))
+}
+
+export function findFirstSuccess({ known, served }: Page): number {
+  return (known ? known.first : served[0]?.time) ?? 0
+}
+
+export function findLastSuccess({ known, served }: Page): number {
+  return served.at(-1)?.time ?? known?.time ?? 0
+}
+
+/** For the next look. A harmed page keeps its place and its age, and the pages with the most requests follow. */
+export function rememberPages(
+  pages: readonly Page[],
+  harmed: ReadonlySet<Page>,
+  isQuick: ReadonlyMap<Page, boolean>,
+  known: readonly KnownPage[],
+  now: number,
+  config?: LoadedConfig,
+): KnownPage[] {
+  const describe = (page: Page): KnownPage => {
+    const { name, served, known: earlier } = page
+    const present: number = served.filter(({ time }) => now - time < presentSeconds * 1000).length
+    const isLost: boolean = harmed.has(page) && Number(page.unserved.at(-1)?.time) > findLastSuccess(page)
+    return {
+      checksum: checksum(name),
+      scopes: page.scopes.slice(0, most.scopes),
+      time: harmed.has(page) && !isLost ? (earlier?.time ?? now) : findLastSuccess(page) || now,
+      first: findFirstSuccess(page),
+      isLost: isLost || undefined,
+      size: config?.size,
+      busy: harmed.has(page) || present >= fewestOfBusy ? now : earlier?.busy,
+      isQuick: isQuick.get(page),
+      isSlowByDesign: isQuick.get(page) === false || undefined,
+    }
+  }
+  const works = ({ name, scopes, served, unserved, known: earlier }: Page): boolean => {
+    const rejected: number = earlier?.isLost ? 0 : unserved.filter(({ status = 0 }) => status >= 400).length
+    return name !== '' && scopes.length > 0 && served.length > 10 * rejected
+  }
+  const working: Page[] = pages.filter(works).sort((one, other) => other.served.length - one.served.length)
+  const all: KnownPage[] = [...[...harmed, ...working].slice(0, most.pages / 2).map(describe), ...known]
+  return groupAlike(all, each => each.checksum)
+    .map(([first]) => first)
+    .slice(0, most.pages)
+}

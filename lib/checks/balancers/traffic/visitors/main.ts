@@ -1,0 +1,172 @@
+/** Behind a CDN, a NAT or a proxy, one address stands for everybody. Unlike a crawler, such a main address has brought most of the healthy past. */
+
+import { groupAlike } from '#core/group-alike.ts'
+import { scopeOf } from '../pages/page.ts'
+import { courseSeconds, fewestFailures, ownRequests, presentSeconds, usualLimit } from '../traffic.ts'
+import { anybody, countRequests, isHarmed, minSlotMs, type Visit } from './visits.ts'
+
+/** The shares of the main addresses in the usual traffic. */
+export type MainShares = ReadonlyMap<number, number>
+
+/** The hurt visitors that ask like a crawler, or that only repeat a request that has never worked. */
+export type Strangers = ReadonlySet<number>
+
+/** A FreshVisit is one line of this run. */
+export interface FreshVisit extends Visit {
+  readonly path: string | undefined
+  /** Its page works, and gets more than this request. A crawler asks for most pages only once. */
+  readonly isUsual: boolean
+}
+
+/** Hurt addresses stand for everybody if they usually bring this share of the traffic. */
+export const minMainShare: number = 0.4
+const minShare: number = 0.1
+/** Each of so few regular clients stands for everybody. */
+const maxRegulars: number = 2
+/** The habits of single visitors do not matter if more are hurt. */
+const maxJudged: number = 100
+/** A request for an unusual page earns this part of the time. */
+const unusualPart: number = 0.2
+/** The usual traffic is that of the last so many minutes with requests. */
+const maxMinutes: number = 240
+/** Each visitor weighs like so many minutes, so no address among many becomes a main one quickly. */
+const minutesOfVisitor: number = 1
+/** Addresses that have brought this share for so many minutes are main ones, however many visitors bypass them. */
+const established = { minShare: 0.9, minMinutes: 30 }
+/** So many visitors before a move, and so few afterwards. */
+const move = { minBefore: 18, maxAfter: 3, minMs: 10_000 }
+/** Monitors are few, and they ask rarely. */
+const monitors = { maxCount: 5, maxPerMinute: 3 * ownRequests, maxShare: 0.15 }
+
+function isServed({ outcome }: Visit): boolean {
+  return outcome === 'quick' || outcome === 'served'
+}
+
+/** Divides the time of each slot among its requests. A visitor earns none while it is hurt. */
+export function addMinutes(visits: readonly FreshVisit[]): Visit[] {
+  const hurtSince = new Map<number, number>()
+  const hurt = collectHarmed(visits)
+  const ofHurt: Visit[] = visits.filter(({ visitor }) => hurt.has(visitor))
+  for (const [visitor, own] of Map.groupBy(ofHurt, each => each.visitor)) {
+    const harms: Visit[] = own.filter(isHarmed)
+    if (harms.length < usualLimit * own.length) continue
+    const first: number = harms.reduce((least, { time }) => Math.min(least, time), Number.POSITIVE_INFINITY)
+    const hadPast: boolean = own.filter(({ time }) => time < first).length >= fewestFailures
+    hurtSince.set(visitor, hadPast ? first : 0)
+  }
+  const isHealthy = (each: Visit): boolean =>
+    isServed(each) && each.time < (hurtSince.get(each.visitor) ?? Number.POSITIVE_INFINITY)
+  return groupAlike(visits, scopeOf)
+    .flatMap(own => groupAlike(own, ({ time }) => Math.floor(time / minSlotMs)))
+    .flatMap(slot => {
+      const minutes: number = minSlotMs / 60_000 / slot.length
+      return slot.map(each =>
+        isHealthy(each) ? { ...each, minutes: minutes * (each.isUsual ? 1 : unusualPart) } : each,
+      )
+    })
+}
+
+export function findStrangers(visits: readonly FreshVisit[]): Strangers {
+  const hurt = collectHarmed(visits)
+  const strangers = new Set<number>()
+  if (hurt.size > maxJudged) return strangers
+  for (const [visitor, own] of Map.groupBy(
+    visits.filter(each => hurt.has(each.visitor)),
+    each => each.visitor,
+  )) {
+    if (own.filter(({ isUsual }) => isUsual).length >= own.length / 2) continue
+    const paths = new Set(own.map(({ path }) => path))
+    const repeats: boolean = paths.size === 1 && !paths.has(undefined)
+    if (repeats || paths.size > own.length / 2) strangers.add(visitor)
+  }
+  return strangers
+}
+
+/** @param all of one subject, the newest first */
+export function findMain(all: readonly Visit[], strangers: Strangers, hasOwn: boolean): MainShares {
+  const visits: readonly Visit[] = selectSinceMove(all)
+  const weights = new Map<number, number>()
+  const hurt = new Set<number>()
+  let left: number = maxMinutes
+  for (const visit of visits) {
+    const { visitor, minutes } = visit
+    if (isHarmed(visit)) hurt.add(visitor)
+    if (minutes > 0) weights.set(visitor, (weights.get(visitor) ?? 0) + minutes)
+    left -= minutes
+    if (left < 0) break
+  }
+  // During a fault, nobody earns time. A crawler is still one among many then.
+  const { size: others } = hurt.difference(weights)
+  const earned: number = maxMinutes - left
+  const bonus: number = isEstablished(weights, earned) ? 0 : minutesOfVisitor
+  const total: number = earned + (weights.size + others) * bonus
+  const isFew: boolean = weights.size + others <= maxRegulars + Number(hasOwn)
+  const shares = new Map<number, number>([[anybody, 1]])
+  for (const [visitor, minutes] of weights) {
+    const weight: number = minutes + bonus
+    const least: number = isFew && !strangers.has(visitor) ? minMainShare : 0
+    if (weight >= minShare * total && visitor !== anybody)
+      shares.set(visitor, Math.max(least, weight / total))
+  }
+  for (const [visitor, share] of findSole(visits, strangers, hasOwn))
+    if (share >= minShare) shares.set(visitor, Math.max(share, shares.get(visitor) ?? 0))
+  return shares
+}
+
+function isEstablished(minutes: ReadonlyMap<number, number>, total: number): boolean {
+  const ofLarge: number = minutes
+    .values()
+    .filter(each => each >= minShare * total)
+    .reduce((sum, each) => sum + each, 0)
+  return ofLarge >= Math.max(established.minMinutes, established.minShare * total)
+}
+
+/** If a website moves behind a proxy, a few new addresses suddenly take the place of many. Its earlier past then says nothing. */
+function selectSinceMove(visits: readonly Visit[]): readonly Visit[] {
+  const newest = new Set<number>()
+  const end: number = visits.findIndex(({ visitor }) => newest.add(visitor).size > move.maxAfter)
+  const time: number = visits[end]?.time ?? 0
+  const span: number = Math.min(Number(visits[0]?.time) - time, courseSeconds * 1000)
+  const before = new Set(
+    visits
+      .slice(end)
+      .filter(each => time - each.time < span)
+      .map(({ visitor }) => visitor),
+  )
+  const after: Visit[] = visits.slice(0, end).filter(({ visitor }) => !before.has(visitor))
+  return before.size >= move.minBefore && span >= move.minMs && after.some(isHarmed) ? after : visits
+}
+
+/** Returns the shares of the hurt visitors in the last minutes, if all others may be monitors. They need no healthy past. */
+function findSole(
+  visits: readonly Visit[],
+  strangers: Strangers,
+  hasOwn: boolean,
+): [visitor: number, share: number][] {
+  const newest: number = visits[0]?.time ?? 0
+  const recent: Visit[] = visits.filter(({ time }) => newest - time < courseSeconds * 1000)
+  const hurt = collectHarmed(recent)
+  const others: Visit[] = recent.filter(each => isServed(each) && !hurt.has(each.visitor))
+  const ofHurt: Visit[] = recent.filter(({ visitor }) => hurt.has(visitor))
+  const requests: number = countRequests(ofHurt)
+  const { size } = new Set(visits.filter(isServed).map(({ visitor }) => visitor)).difference(hurt)
+  const isAlone: boolean = size <= Number(hasOwn)
+  const isBusy: boolean = requests >= 2 * fewestFailures
+  const isSole: boolean =
+    (isAlone || isBusy) &&
+    size <= monitors.maxCount &&
+    hurt.size <= monitors.maxCount + maxRegulars &&
+    countRequests(others.filter(({ time }) => newest - time < presentSeconds * 1000)) <=
+      monitors.maxPerMinute &&
+    countRequests(others) <= monitors.maxShare * requests + (hasOwn ? ownRequests : 0)
+  if (!isSole) return []
+  // A CDN only asks for the pages that its cache lacks, and an API may have one path. So both may look like strangers.
+  return [...Map.groupBy(ofHurt, each => each.visitor)]
+    .filter(([visitor]) => !strangers.has(visitor) || (isAlone && isBusy))
+    .map(([visitor, own]) => [visitor, countRequests(own) / requests])
+}
+
+/** The visitors who have had a failed or slow request. */
+function collectHarmed(visits: readonly Visit[]): Set<number> {
+  return new Set(visits.filter(isHarmed).map(({ visitor }) => visitor))
+}

@@ -1,0 +1,272 @@
+/** The one shape of every balancer: a service has websites, a website leads to pools, and a pool has servers. Plain JSON. */
+
+import type { Replication } from '#core/replication.ts'
+import type { Forwarded } from '#parsers/ipvs/statistics.ts'
+import type { Contrast, Defect } from './defect.ts'
+import type { Traffic } from './traffic/traffic.ts'
+
+export const observations = ['yes', 'no', 'unknown'] as const
+export type Seen = (typeof observations)[number]
+
+export const unusedReasons = [
+  'failed', // the balancer has noticed its defect
+  'other role', // the health check of its pool asks for a role that it does not have
+  'backup', // it waits until the others have failed
+  'maintenance',
+  'draining', // it only keeps its old clients
+  'missing', // the IPVS table lacks it
+  'weight 0', // in the IPVS table, although keepalived.conf gives it a weight
+  'spare', // keepalived.conf gives it weight 0
+] as const
+
+export const roles = ['leader', 'follower', 'none', 'unknown'] as const
+
+/** A real server of IPVS, or a back end of a proxy, as one director sees it. */
+export interface Server {
+  /** nginx has no names, so there it is the address. */
+  readonly name: string
+  /** `192.0.2.21:80`, `db.example.com:5432`, or the path of a socket. */
+  readonly address: string
+  /** The file only has this host name, and nginx makes a server of each of its addresses. */
+  readonly ofName?: string | undefined
+  /** The name of its director or real server, or else its address. Only the model knows that. */
+  readonly host?: string | undefined
+
+  /** The balancer sends new clients there. */
+  readonly inUse: Seen
+  readonly whyUnused?: (typeof unusedReasons)[number] | undefined
+  /** It answers as it should. A healthy follower is alive, although a pool for writers does not use it. */
+  readonly alive: Seen
+  readonly defect?: Defect | undefined
+  readonly contrast?: Contrast | undefined
+  readonly role: (typeof roles)[number]
+  /** Of a follower, according to Patroni. */
+  readonly replication?: Replication | undefined
+  /** How long it has had its state. */
+  readonly seconds?: number | undefined
+
+  /** A sorry server is a backup. */
+  readonly isBackup?: true | undefined
+  /** The balancer keeps sending clients there after its death, or while it hangs. */
+  readonly isUnchecked?: true | undefined
+  /** The configuration lacks it. */
+  readonly isStray?: true | undefined
+  readonly weight?: number | undefined
+  readonly configuredWeight?: number | undefined
+  /** The established ones, and the most that it may have. */
+  readonly connections?: number | undefined
+  readonly limit?: number | undefined
+  /** The connections that IPVS remembers, also those that have ended. */
+  readonly entries?: number | undefined
+  /** All connections since it was added. */
+  readonly total?: number | undefined
+  /** What its clients have got, according to each source. */
+  readonly traffic?: readonly Traffic[] | undefined
+}
+
+export const poolNeeds = ['any', 'leader', 'follower'] as const
+
+/** A virtual server of IPVS, a backend of HAProxy, or an upstream of nginx. */
+export interface Pool {
+  /** Empty for IPVS. */
+  readonly name: string
+  /** The services that lead there, as formatService() writes them. */
+  readonly services: readonly string[]
+  readonly servers: readonly Server[]
+  /** The role that its health check asks for. `leader`: exactly one server must have it. */
+  readonly needs: (typeof poolNeeds)[number]
+  /** Otherwise only the first backup gets clients. */
+  readonly usesAllBackups?: true | undefined
+  /** It may have more servers than its file shows. */
+  readonly isPartial?: true | undefined
+  /** The pools that get its clients if it fails, or whose clients it gets if they fail. */
+  readonly detours?: readonly string[] | undefined
+  /** The longest time that its health checks need to notice a silent host. Absent if that is unknown, and for IPVS. */
+  readonly noticeSeconds?: number | undefined
+  /** The requests that wait for a free server. */
+  readonly queued?: number | undefined
+  /** According to the counters or the log of the balancer. Absent if they do not show that. */
+  readonly hadServer?: boolean | undefined
+  readonly hadClient?: boolean | undefined
+  /** How it chooses and forwards: `wlc DR`. */
+  readonly settings?: string | undefined
+  /** The configuration has it, but the balancer does not. */
+  readonly isMissing?: true | undefined
+  /** The counters of IPVS. */
+  readonly forwarded?: Forwarded | undefined
+  readonly traffic?: readonly Traffic[] | undefined
+}
+
+export const mostDetours: number = 10
+
+export interface Route {
+  /** The beginning of its paths. Absent for all other requests, and if another condition chooses the route. */
+  readonly path?: string | undefined
+  /** Absent if the proxy answers itself, for example with a redirect or a file. */
+  readonly pool?: string | undefined
+}
+
+/** `tls`: the proxy passes on the connection, so only its certificate is known to be there. */
+export const webProtocols = ['http', 'https', 'tls'] as const
+
+/** Why the request of a stranger would only leave an error in a log. */
+export const obstacles = ['client certificate', 'PROXY protocol', 'HTTP/2', 'no answer', 'unknown'] as const
+
+/** How a client reaches a website through one service. */
+export interface Access {
+  readonly service: string
+  readonly protocol: (typeof webProtocols)[number]
+  readonly usesProxyHeader?: true | undefined
+  readonly obstacle?: (typeof obstacles)[number] | undefined
+  /** A path for each of its pools, and `/` if the proxy has an answer for that. */
+  readonly pages: readonly Page[]
+}
+
+export interface Page {
+  readonly path: string
+  /** Only if each request for this path goes there. */
+  readonly pool?: string | undefined
+}
+
+export const mostPages: number = 10
+
+export interface Website {
+  /** Empty if clients may ask for any name. */
+  readonly names: readonly string[]
+  readonly services: readonly string[]
+  readonly routes: readonly Route[]
+  /** It also gets the requests for unknown names. */
+  readonly isDefault?: true | undefined
+  /** Absent for IPVS, for other protocols, and from agents before 0.12.0. */
+  readonly access?: readonly Access[] | undefined
+  /** Only if a source tells it from other websites. Otherwise its pools show it. */
+  readonly traffic?: readonly Traffic[] | undefined
+}
+
+/** @param pattern the name of a website, which may begin or end with `*` */
+export function matchesName(pattern: string, name: string): boolean {
+  if (pattern.startsWith('*')) return name.endsWith(pattern.slice(1))
+  return pattern.endsWith('*') ? name.startsWith(pattern.slice(0, -1)) : pattern === name
+}
+
+export interface Tree {
+  readonly websites: readonly Website[]
+  readonly pools: readonly Pool[]
+  /** All requests, also those whose website or pool is unknown. Absent if the pools have them all. */
+  readonly traffic?: readonly Traffic[] | undefined
+}
+
+/** One word for the observations of a server. Agents send it too, because monitoring hosts before 0.12.0 know no other. */
+export const serverStates = ['up', 'down', 'maintenance', 'draining', 'standby', 'unknown'] as const
+
+export function summarizeServer({ inUse, whyUnused, alive }: Server): (typeof serverStates)[number] {
+  if (whyUnused === 'maintenance' || whyUnused === 'draining') return whyUnused
+  if (alive === 'no') return 'down'
+  if (whyUnused === 'other role' && alive === 'yes') return 'standby'
+  return inUse === 'unknown' || alive === 'unknown' ? 'unknown' : 'up'
+}
+
+/** The operator has switched it off, or is doing so. */
+export function isPaused({ whyUnused }: Server): boolean {
+  return whyUnused === 'maintenance' || whyUnused === 'draining'
+}
+
+function isEligible({ inUse, whyUnused }: Server): boolean {
+  return inUse === 'yes' || whyUnused === 'backup'
+}
+
+/** It is proven to serve clients, now or as a backup. */
+export function isUsable(server: Server): boolean {
+  return isEligible(server) && server.alive === 'yes'
+}
+
+/**
+ * The servers that get new clients, or may. A backup only does if no other one is left.
+ * @param isGone these have died, but one without a health check keeps its clients
+ */
+export function listChosen(
+  { servers, usesAllBackups }: Pick<Pool, 'servers' | 'usesAllBackups'>,
+  isGone: (server: Server) => boolean = () => false,
+): Server[] {
+  const able: Server[] = servers.filter(
+    each => (isEligible(each) || each.inUse === 'unknown') && (each.isUnchecked || !isGone(each)),
+  )
+  const usual: Server[] = able.filter(({ isBackup }) => !isBackup)
+  return usual.length > 0 ? usual : usesAllBackups ? able : able.slice(0, 1)
+}
+
+/** Those of the chosen servers that answer, or may. */
+export function listServing(pool: Pool, isGone: (server: Server) => boolean = () => false): Server[] {
+  return listChosen(pool, isGone).filter(each => each.alive !== 'no' && !isGone(each))
+}
+
+/** Whether the pool has a server for its clients. What is unknown never counts as serving. */
+export function hasServer(pool: Pool, isGone: (server: Server) => boolean = () => false): Seen {
+  const serving: Server[] = listServing(pool, isGone)
+  if (serving.length === 0) return pool.isPartial ? 'unknown' : 'no'
+  // A backup takes the place of unknown servers, unless these may be dead without anybody noticing.
+  const isBackupReached: boolean = listChosen(pool, isGone).every(
+    each => !each.isUnchecked || (each.alive === 'yes' && !isGone(each)),
+  )
+  const candidates: readonly Server[] = isBackupReached ? pool.servers : serving
+  return candidates.some(each => isUsable(each) && !isGone(each)) ? 'yes' : 'unknown'
+}
+
+/** Whether a pool that stands in for this one may serve. */
+export function hasDetour(
+  { detours = [] }: Pool,
+  { pools }: Tree,
+  isGone?: (server: Server) => boolean,
+): boolean {
+  return (
+    detours.length > 0 && pools.some(each => detours.includes(each.name) && hasServer(each, isGone) !== 'no')
+  )
+}
+
+/** The backups that wait are not in use. An adapter calls this last. */
+export function markBackups<Own extends Pool>(pool: Own): Own {
+  const chosen = new Set<Server>(listChosen(pool))
+  const servers = pool.servers.map(each =>
+    each.isBackup && each.inUse === 'yes' && !chosen.has(each)
+      ? { ...each, inUse: 'no' as const, whyUnused: 'backup' as const }
+      : each,
+  )
+  return { ...pool, servers }
+}
+
+/** The leaders that get clients, or wait for them as a backup. */
+export function listLeaders(pool: Pool): Server[] {
+  return pool.needs === 'leader' ? pool.servers.filter(each => isUsable(each) && each.role === 'leader') : []
+}
+
+/** `shop.example.com`, or `shop.example.com/api` if only that path leads to such a pool. Websites without a name are skipped. */
+export function nameWebsites(websites: readonly Website[], pools: ReadonlySet<string>): string[] {
+  const names = websites.flatMap(({ names: [name], routes }) => {
+    const own: Route[] = routes.filter(({ pool }) => pool !== undefined && pools.has(pool))
+    if (name === undefined || own.length === 0) return []
+    const isWhole: boolean = own.length === routes.length || own.some(({ path }) => path === undefined)
+    return isWhole ? name : own.map(({ path }) => name + path)
+  })
+  return [...new Set(names)]
+}
+
+export function listPoolNames(websites: readonly Pick<Website, 'routes'>[]): string[] {
+  return [...new Set(websites.flatMap(({ routes }) => routes.flatMap(({ pool }) => pool ?? [])))]
+}
+
+/** The host and the port in the address of a server. A socket has neither. Port 0 stands for that of the client. */
+export function splitAddress(address: string): { readonly host?: string; readonly port?: number } {
+  if (address.startsWith('/')) return {}
+  const [, host = address, port] = /^\[?([^[\]]*?)\]?:(\d{1,5})$/.exec(address) ?? []
+  return { host, port: port === undefined ? undefined : Number(port) }
+}
+
+/** It has had a server or a client, so somebody needs it. */
+export function showsUse({ hadServer, hadClient, servers, needs }: Pool): boolean {
+  // A database always needs a leader, but it may never have had a follower of some kind.
+  const counts = (each: Server): boolean => needs === 'leader' || each.whyUnused !== 'other role'
+  return (
+    Boolean(hadServer || hadClient) ||
+    servers.some(each => each.alive === 'yes' && !isPaused(each) && counts(each))
+  )
+}

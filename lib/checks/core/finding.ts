@@ -1,0 +1,162 @@
+import {
+  type Extras,
+  group,
+  makeReporter as makePluginReporter,
+  type Phrase,
+  type Finding as PluginFinding,
+  type StateChoice,
+  say,
+  worst,
+} from '@lvs/plugin'
+import { type Action, addLastingSteps, mergeHints } from './action.ts'
+import { joinObserved, type Observed } from './observed.ts'
+import type { Impact, Rule, Rules } from './rule.ts'
+import type { ValuesFor } from './values.ts'
+
+/** Everything that a problem is about. Each list is complete, even if the sentence says "and 2 more". */
+export interface About {
+  /** The address that the check has asked, if the problem is not on the host of the check. */
+  readonly host?: string
+  readonly instances?: readonly string[]
+  readonly vips?: readonly string[]
+  /** As formatService() writes them. */
+  readonly services?: readonly string[]
+  /** Their addresses. */
+  readonly realServers?: readonly string[]
+  /** The servers behind a proxy, by their names there. */
+  readonly backEnds?: readonly string[]
+  /** By their first names, with a path if the rest of a website works. */
+  readonly websites?: readonly string[]
+  /** Only if their services have other pools too. */
+  readonly pools?: readonly string[]
+  readonly interfaces?: readonly string[]
+  /** The names of tracked scripts, files and processes. */
+  readonly trackers?: readonly string[]
+}
+
+const aboutLists = [
+  'instances',
+  'vips',
+  'services',
+  'realServers',
+  'backEnds',
+  'websites',
+  'pools',
+  'interfaces',
+  'trackers',
+] as const
+
+/** A finding about a load balancer. ../findings.ts narrows its ids and values to those of the checks. */
+export interface FindingOf<Id extends string = string, Values extends object = object>
+  extends PluginFinding<Id> {
+  /** Which kind of problem it is, if its rule has several: `passwords-differ` for `log-errors`. */
+  readonly variant?: string
+  readonly about?: About
+  readonly clients?: Impact
+  readonly values?: Values
+  /** For the model of a cluster. */
+  readonly observed?: Observed
+  readonly actions?: readonly Action[]
+}
+
+/** The facts of a problem. */
+export type ProblemFacts<R extends Rule = Rule, Given = unknown> = Extras<FindingOf> &
+  StateChoice<R> &
+  Pick<FindingOf, 'variant' | 'about' | 'clients'> & {
+    readonly values?: Given & ValuesFor<R, Given>
+  }
+
+export type Reporter<Table extends Rules> = <Id extends keyof Table & string, const Given = unknown>(
+  rule: Id,
+  text: Phrase,
+  facts?: ProblemFacts<Table[Id], Given>,
+) => FindingOf<keyof Table & string>
+
+/** Returns the function that reports the rules of a table. Each problem gets its impact on clients, and its lasting steps. */
+export function makeReporter<Table extends Rules>(table: Table): Reporter<Table> {
+  const report = makePluginReporter<Rules>(table)
+  return (rule, text, { variant, about = {}, clients, values = {}, ...others } = {}) => {
+    const made = report(rule, text, others as Extras)
+    const expected: Impact = clients ?? table[rule]?.clients ?? 'nothing yet'
+    return Object.assign(made, {
+      actions: addLastingSteps(made.actions ?? []),
+      variant,
+      about,
+      clients: made.state === 'UNKNOWN' ? 'unknown' : made.state === 'OK' ? 'nothing yet' : expected,
+      values,
+    }) as FindingOf<keyof Table & string>
+  }
+}
+
+/** The facts in all nodes of a tree. */
+export function observedIn({ observed = {}, children }: FindingOf): Observed {
+  return children.length === 0 ? observed : joinObserved([observed, ...children.map(observedIn)])
+}
+
+/** One cause, one statement: its effects become evidence, but it is as bad as the worst of them. */
+export function withEffects<F extends FindingOf>(cause: F, effects: readonly F[]): F {
+  const level = worst([cause, ...effects].map(each => each.state))
+  const clients = worstImpact([cause, ...effects]) ?? cause.clients
+  return { ...cause, state: level, clients, children: [...cause.children, ...effects] }
+}
+
+/** undefined if clients notice none of these problems. */
+export function worstImpact(problems: readonly Pick<FindingOf, 'clients'>[]): Impact | undefined {
+  return (['all fail', 'some fail', 'slow'] as const).find(each =>
+    problems.some(({ clients }) => clients === each),
+  )
+}
+
+/**
+ * Joins statements with the same key: the first one says how many there are, and the others become its evidence.
+ * @param keyOf undefined for statements that stay alone
+ * @param more `3 more VIPs`
+ */
+export function joinAlike<F extends FindingOf>(
+  findings: readonly F[],
+  keyOf: (finding: F) => string | undefined,
+  more: (number: number) => string,
+): F[] {
+  const groups = Map.groupBy(findings, each => (each.state === 'OK' ? undefined : keyOf(each)) ?? each)
+  return [...groups.values()].flatMap(([first, ...others]) => {
+    if (first === undefined || others.length === 0) return first ?? []
+    const text = say`${first.text} (and ${more(others.length)})`
+    const about = aboutAll([first, ...others].map(each => each.about))
+    const actions = mergeHints([first, ...others].map(each => each.actions ?? []))
+    return withEffects({ ...first, text, about, actions }, others)
+  })
+}
+
+/** What several problems are about together. One without a list may concern everything, so the list is omitted. */
+export function aboutAll(all: readonly (About | undefined)[]): About {
+  const open = aboutLists.filter(key => all.some(each => !each?.[key]?.length))
+  return { ...joinAbout(all), ...Object.fromEntries(open.map(key => [key, undefined])) }
+}
+
+/** Merges the parts of what one problem is about. */
+export function joinAbout(all: readonly (About | undefined)[]): About {
+  const lists = aboutLists.map(key => [key, [...new Set(all.flatMap(each => each?.[key] ?? []))]] as const)
+  return { host: all[0]?.host, ...Object.fromEntries(lists.filter(([, list]) => list.length > 0)) }
+}
+
+/** Gives the metrics of one of several services their own labels. */
+export function prefixLabels<F extends FindingOf>(finding: F, prefix: string): F {
+  return {
+    ...finding,
+    metrics: finding.metrics.map(each => ({ ...each, label: prefix + each.label })),
+    children: finding.children.map(each => prefixLabels(each, prefix)),
+  }
+}
+
+/** For a part of a finding: its metrics are in the whole. */
+export function withoutMetrics<F extends FindingOf>(finding: F): F {
+  return { ...finding, metrics: [], children: finding.children.map(withoutMetrics) }
+}
+
+/** `well` if all these findings are OK. Otherwise the only problem, or a group of them, with the metrics and details of `well`. */
+export function combineProblems<F extends FindingOf>(well: F, judged: readonly F[]): F {
+  const problems = judged.filter(each => each.state !== 'OK')
+  const { metrics, details } = well
+  if (problems.length < 2) return { ...(problems[0] ?? well), metrics, details }
+  return group(well.text, problems.map(withoutMetrics), { metrics, details })
+}

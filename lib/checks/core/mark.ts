@@ -1,0 +1,6 @@
+import type { Span } from '@lvs/plugin'
+
+/** A part of one line of a text file. */
+export interface Mark extends Span {
+  readonly length: number
+}

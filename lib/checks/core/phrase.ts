@@ -1,0 +1,25 @@
+import { joinPhrases, type Phrase, type Placeholder, say } from '@lvs/plugin'
+
+/** Lists phrases in a sentence, as joinWords() lists words. */
+export function listPhrases(items: readonly Phrase[], most = 5): Phrase {
+  const shown = items.length > most + 1 ? [...items.slice(0, most), `${items.length - most} more`] : items
+  const [last = ''] = shown.slice(-1)
+  return shown.length < 2 ? last : say`${joinPhrases(shown.slice(0, -1), ', ')} and ${last}`
+}
+
+export function placeholder(of: Exclude<Placeholder['of'], 'address'>, text: string): Phrase {
+  return { parts: [{ of, text }] }
+}
+
+export const thisHost = placeholder('host', 'this host')
+export const thisDirector = placeholder('host', 'this director')
+export const askingHost = placeholder('asker', 'this host')
+
+/** An address that `lvs-checks status` may know the name of. @param text the address with a port */
+export function hostAt(address: string, text = address): Phrase {
+  return { parts: [{ of: 'address', text, address }] }
+}
+
+export function partsOf(phrase: Phrase | number): readonly (string | Placeholder)[] {
+  return typeof phrase === 'object' ? phrase.parts : [String(phrase)]
+}

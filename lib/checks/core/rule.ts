@@ -1,0 +1,81 @@
+import type { Rule as PluginRule } from '@lvs/plugin'
+import type { Part } from './part.ts'
+import type { SourceId } from './permissions.ts'
+import type { SettingKind } from './setting.ts'
+
+/** What a problem means for the clients of the services that it is about. */
+export type Impact = 'all fail' | 'some fail' | 'slow' | 'nothing yet' | 'unknown'
+
+/** A Basis says how a rule knows about harm to clients. The cluster weighs each problem by it. */
+export type Basis =
+  | 'observed' // a request, a log or the balancer itself shows the harm
+  | 'inferred' // a setting or a state implies the harm
+  | 'risk' // nobody is hurt until something else happens, such as a failover
+  | 'lint' // a file or a setting has a flaw
+
+/** Where a problem lies among the things that depend on each other. Without this, it lies on whatever it is about. */
+export interface Links {
+  /** It is a symptom: it shows that this part fails, but not why. Problems of the part and its dependencies explain it. */
+  readonly shows?: Part
+  /** The parts that fail because of it; by default the one that it shows. An empty list: it cannot explain a symptom. */
+  readonly breaks?: readonly Part[]
+  /** Problems and predictions that it explains although no dependency shows that, each as `RULE` or `RULE:VARIANT`. */
+  readonly explains?: readonly string[]
+}
+
+/** What a problem has in common with those of other rules. The cluster asks for this, not for a list of ids. */
+export type Trait =
+  | 'silent host' // a host check gets no answer at all
+  | 'absence' // a host passes through it while it shuts down and starts
+  | 'cannot take over' // this director is not a standby
+  | 'hides configuration' // it explains why a director does not describe itself
+  | 'unexpected role' // planned work on any director explains it
+  | 'address not moved' // a script should have moved the address, or its route
+  | 'no socket' // no program listens for the service
+  | 'of program' // a request of the host itself would meet it too
+  | 'way back' // it stops all answers of a host, those to ping too
+  | 'no connection' // a request has not reached a program
+  | 'no answer' // it has, but the client gets nothing that it can use
+  | 'error answer' // the server reports an error
+  | 'answered' // the server has accepted the connection
+  | 'wrong content' // the same, and it has reported success
+  | 'of monitoring' // it changes nothing in the cluster, nor in what the checks see
+  | 'guess' // it only counts while a VIP fails for no proven reason
+  | 'certificate'
+  | 'script cannot run'
+  | 'script misleads' // keepalived runs it, but its result may say nothing about what it should test
+  | 'of back end' // each director reports it about the same servers behind its proxy
+  | 'of database' // the server reports it about itself, whichever way a request has taken
+  | 'of traffic' // real clients show it, so it only notifies once it has lasted
+  | 'of own host' // check_lvs_cluster has found it on a host itself, and not from outside
+  | 'of draining' // weight 0 in keepalived.conf can cause it
+
+/** A problem that a check can report, with what is known about its impact, its causes and its sources. */
+export interface Rule extends PluginRule, Links {
+  readonly basis: Basis
+  /** Unless a finding knows better. Default: `nothing yet`. */
+  readonly clients?: Impact
+  /** From declareValues(). A rule needs that if other code reads its values. */
+  readonly values?: object
+  readonly traits?: readonly Trait[]
+  /** It finds fault with such settings of its host. Their changes then come first in an alarm. */
+  readonly blames?: readonly SettingKind[]
+  /** Of all sysctls, it only blames those whose name contains this. */
+  readonly sysctl?: string
+  /** If only ipvsadm can have caused it: what was set by hand, such as `the weight`. */
+  readonly setByHand?: string
+  /** These replace the links of the rule. */
+  readonly variants?: Readonly<Record<string, Links>>
+  /** Why it matters although keepalived itself does not report it, as a sentence for the docs. */
+  readonly silence?: string
+  /** What the check must read for it (docs/reference/permissions.md). */
+  readonly reads?: readonly SourceId[]
+}
+
+export type Rules = Readonly<Record<string, Rule>>
+
+/** The ids of all rules in these tables, which are listed by the name of their check. */
+export type RuleIdOf<Tables> = { [Check in keyof Tables]: keyof Tables[Check] & string }[keyof Tables]
+
+/** The start of each rule that means that the check could not find out. That says nothing about clients. */
+export const cannotTell = { state: 'UNKNOWN', basis: 'risk' } as const

@@ -1,0 +1,34 @@
+/** A host as people type it for ssh. No part can begin with `-`, or contain a blank, a quote or a character that ssh expands. */
+
+import { type Endpoint, parseEndpoint } from './endpoint.ts'
+
+export interface TypedHost extends Endpoint {
+  readonly user: string | undefined
+  /** It begins with `ssh://`. */
+  readonly isSsh: boolean
+}
+
+/** Directory servers have names such as `jane@corp.example` and `CORP\jane`. */
+export const userName: RegExp = /^(?=.{1,128}$)\w[\w.-]*(?:[@\\+]\w[\w.-]*)?$/
+
+/** Reads `[ssh://][USER@]HOST[:PORT]`. An IPv6 address needs brackets before a port. */
+export function parseTypedHost(text: string): TypedHost | undefined {
+  const isSsh: boolean = text.startsWith('ssh://')
+  const bare: string = isSsh ? text.slice('ssh://'.length).replace(/\/$/, '') : text
+  const at: number = bare.lastIndexOf('@')
+  const written: string | undefined = at < 0 ? undefined : bare.slice(0, at)
+  const user: string | undefined = isSsh ? written?.replace(/%40|%5c/i, decodeURIComponent) : written
+  const endpoint: Endpoint | undefined = parseEndpoint(bare.slice(at + 1))
+  if (endpoint === undefined || (user !== undefined && !userName.test(user))) return undefined
+  return { ...endpoint, user, isSsh }
+}
+
+/** The host in a URL, in a path of scp, or in an address with a prefix length or with the end of a sentence. Only for advice. */
+export function guessHost(text: string): Endpoint | undefined {
+  const [part = ''] = text
+    .trim()
+    .replace(/^\w+:\/\//, '')
+    .split(/[/,;\s]/, 1)
+  const bare: string = part.slice(part.lastIndexOf('@') + 1).replace(/[.:]$/, '')
+  return parseEndpoint(bare) ?? parseEndpoint(bare.replace(/^\[([\d.]+)\]/, '$1'))
+}

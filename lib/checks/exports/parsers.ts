@@ -1,0 +1,128 @@
+export {
+  namesAddress,
+  type Protocol,
+  productNames,
+  protocols,
+  type Standing,
+} from '../parsers/exchange/standing.ts'
+export { describeRule } from '../parsers/firewall/describe-rule.ts'
+export { findDoubt, isDropped } from '../parsers/firewall/doubt.ts'
+export { findTranslation, follow, followMark, mayStop } from '../parsers/firewall/follow.ts'
+export type { Packet } from '../parsers/firewall/packet.ts'
+export { parseIptablesSave } from '../parsers/firewall/parse-iptables.ts'
+export { nameProtocol } from '../parsers/firewall/protocols.ts'
+export {
+  type Action as FirewallAction,
+  type Base,
+  type Chain,
+  type Condition,
+  type Hook,
+  listValues,
+  programIn,
+  type Range,
+  type Rule as FirewallRule,
+  type Ruleset,
+  unknown as unknownCondition,
+} from '../parsers/firewall/ruleset.ts'
+export { contains, overlaps, type Span, spanOf } from '../parsers/firewall/span.ts'
+export { admit, admitMessage, admitStatus } from '../parsers/foreign/admit.ts'
+export { nameError } from '../parsers/foreign/errors.ts'
+export { admitOfKeepalived } from '../parsers/foreign/keepalived.ts'
+export { parseContainerName, parseStarter } from '../parsers/host/cgroup.ts'
+export { formats } from '../parsers/host/formats.ts'
+export { holdingsOf, type Interface, isLoopback, isRunning } from '../parsers/host/interface.ts'
+export {
+  type Fields,
+  isObject,
+  objectsIn,
+  parseJson,
+  parseObjects,
+  textIn,
+  textsIn,
+} from '../parsers/host/json.ts'
+export { defaultConfigs } from '../parsers/host/keepalived-process.ts'
+export { localRouteOf, parseLocalRoutes } from '../parsers/host/local-route.ts'
+export { findMount, type Mount, parseMounts, translatePath } from '../parsers/host/mounts.ts'
+export { isPermanent, isUnanswered, type Neighbour } from '../parsers/host/neighbour.ts'
+export { type Flaw, type Runner, readInterpreter } from '../parsers/host/script/script-flaw.ts'
+export {
+  type Command,
+  expandWord,
+  parseShell,
+  type Statement as ShellStatement,
+  unknown,
+} from '../parsers/host/script/shell.ts'
+export { expandCommand, listAssignments, parseEnvironmentFile } from '../parsers/host/service-unit.ts'
+export { isWildcard, type Socket } from '../parsers/host/socket.ts'
+export {
+  type Connection,
+  findTimes,
+  formatPlace,
+  keyOf,
+  parseConnections,
+  parseFlows,
+  parseTemplates,
+} from '../parsers/ipvs/connections.ts'
+export { parseTimeouts, type Timeouts } from '../parsers/ipvs/limits.ts'
+export { parseTable } from '../parsers/ipvs/parse-table.ts'
+export { findScheduler } from '../parsers/ipvs/schedulers.ts'
+export type { Forwarded } from '../parsers/ipvs/statistics.ts'
+export type { TableServer, TableService } from '../parsers/ipvs/table.ts'
+export { toModel, toVirtualServer } from '../parsers/ipvs/virtual-servers.ts'
+export {
+  type Candidate,
+  listTrackers,
+  mostTrackers,
+  plainProgram,
+  type Tracker,
+  type Watch,
+} from '../parsers/keepalived/candidate.ts'
+export type { ConfigRule } from '../parsers/keepalived/config-rule.ts'
+export {
+  address,
+  balancing,
+  candidate,
+  configurationSchema,
+  type DescribedChecker,
+  type DescribedInstance,
+  type DescribedModel,
+  type DescribedRealServer,
+  type DescribedVirtualServer,
+  elections,
+  type OtherServer,
+  type PublicQuestion,
+  path,
+  port,
+  tooManyServices,
+  word,
+} from '../parsers/keepalived/configuration.ts'
+export { conceal } from '../parsers/keepalived/file/conceal.ts'
+export { findSecret, hidden } from '../parsers/keepalived/file/secrets.ts'
+export { adviseOnDrops } from '../parsers/keepalived/lint-model.ts'
+export type { Checker, Model, Page, Question, Script, Sourced } from '../parsers/keepalived/model.ts'
+export { findOwnServers, isOwnServer } from '../parsers/keepalived/own-servers.ts'
+export type { Parsed } from '../parsers/keepalived/parse.ts'
+export type { KnownFiles, ReadConfig } from '../parsers/keepalived/read.ts'
+export { type Config, filesOf, linesOf, readFiles } from '../parsers/keepalived/read-config.ts'
+export { parserRules } from '../parsers/keepalived/rules.ts'
+export {
+  listAllServers,
+  listNeededVips,
+  listVipsWithoutVrrp,
+  servicesOf,
+} from '../parsers/keepalived/services.ts'
+export { type ConfigFiles, listFiles, type Sources } from '../parsers/keepalived/sources.ts'
+export { type Statement, textOf } from '../parsers/keepalived/tree.ts'
+export { findTwinMarks } from '../parsers/keepalived/twin-marks.ts'
+export { usualUdpPayload } from '../parsers/keepalived/udp-check.ts'
+export { changesOf, isNewer, newestVersion, unknownVersion } from '../parsers/keepalived/version.ts'
+export { suggestCheck } from '../parsers/keepalived/virtual-server/suggest-check.ts'
+export type { Cause, LogLine, Reload } from '../parsers/log/event.ts'
+export { findReloads, reloadOf } from '../parsers/log/reloads.ts'
+export { foreignKinds } from '../parsers/log/role-history.ts'
+export { findServerChanges } from '../parsers/log/server-changes.ts'
+export { type Refusal, refusals, type TrackingLog } from '../parsers/log/tracking.ts'
+export { findTransitions } from '../parsers/log/transitions.ts'
+export { listOutbreaks } from '../parsers/log/troubles.ts'
+export { findAskedRole } from '../parsers/role.ts'
+export { describeExcess, keepDeclared, list, type TypeOf } from '../parsers/schema.ts'

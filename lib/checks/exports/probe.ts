@@ -1,0 +1,112 @@
+export { runInTurns, waitUntilIdle } from '../probe/concurrency.ts'
+export { explainChangeable, findDistrust, limitSight } from '../probe/distrust.ts'
+export { explainForeignLink, followLinksOfRoot, guardClosedFiles } from '../probe/files/closed-files.ts'
+export type { Owner } from '../probe/files/copied-include.ts'
+export type { Space } from '../probe/files/disk-space.ts'
+export { readFile } from '../probe/files/file.ts'
+export { Stamps, statOf } from '../probe/files/file-changes.ts'
+export { describeFile, type FileFacts } from '../probe/files/file-facts.ts'
+export { findRealPath, listParents } from '../probe/files/folder.ts'
+export { matches } from '../probe/files/glob.ts'
+export { nameOnHost } from '../probe/files/process-root.ts'
+export { findOwnId, type Store } from '../probe/files/store.ts'
+export {
+  type KindWith,
+  listKeys,
+  makeReadOnly,
+  nameFile,
+  openStored,
+  type Parser,
+  StoredFile,
+  type Storing,
+} from '../probe/files/stored-file.ts'
+export { type FileKind, storedFiles } from '../probe/files/stored-files.ts'
+export { collectByGrowth, collectGarbage, collectInThread } from '../probe/force-gc.ts'
+export { noteGap } from '../probe/gaps.ts'
+export { readModel, readWhole } from '../probe/host/config-model.ts'
+export { findRises, type Rise } from '../probe/host/counter-memory.ts'
+export { readDevices } from '../probe/host/devices.ts'
+export { mayAdminister, readFirewall } from '../probe/host/firewall.ts'
+export type { FirewallReading } from '../probe/host/firewall-reading.ts'
+export { askWhoAnswers } from '../probe/host/first-hop.ts'
+export { repeatCheck } from '../probe/host/health/repeat.ts'
+export { isProven } from '../probe/host/health/verdict.ts'
+export { nameSettings, namesPort, readSettings } from '../probe/host/idle-units.ts'
+export { installCommand } from '../probe/host/install-command.ts'
+export {
+  askIp,
+  matchRoute,
+  readDefaultRoutes,
+  readFouPorts,
+  readInterfaces,
+  readRoute,
+} from '../probe/host/iproute.ts'
+export { askCounters } from '../probe/host/ipvs.ts'
+export { findKeepalived, type KeepalivedReading } from '../probe/host/keepalived.ts'
+export {
+  type ConfigLocation,
+  findKeepalivedOf,
+  findManager,
+  locateByOptions,
+  locateConfig,
+  readLocated,
+} from '../probe/host/keepalived-config.ts'
+export { readLogOf } from '../probe/host/keepalived-log.ts'
+export type { Manager } from '../probe/host/keepalived-manager.ts'
+export type { ChildRole } from '../probe/host/keepalived-pid-files.ts'
+export { type Keepalived, processOf } from '../probe/host/keepalived-process.ts'
+export { readService, startsAtBoot } from '../probe/host/keepalived-service.ts'
+export { readKernelCounters } from '../probe/host/kernel-counters.ts'
+export { askSsWithGroups } from '../probe/host/listeners.ts'
+export { readLocalAddresses, sharedRoutes } from '../probe/host/local-addresses.ts'
+export { readLog } from '../probe/host/log.ts'
+export { readNeighbours } from '../probe/host/neighbours.ts'
+export { isStartedByRoot, readMounts, readProcess, readUptime } from '../probe/host/processes.ts'
+export { readOutput } from '../probe/host/program-output.ts'
+export { findFlaw, scriptLimit } from '../probe/host/script-flaw.ts'
+export { countConnections, readSockets } from '../probe/host/sockets.ts'
+export { askProgram, netFolder, readKernelFile, readKernelFileStart } from '../probe/host/sources.ts'
+export { readSysctl } from '../probe/host/sysctl.ts'
+export { findUnstarted, readLastReload } from '../probe/host/systemd.ts'
+export {
+  listNames,
+  parseTextFile,
+  readHostName,
+  readTextFile,
+  readTextOrEmpty,
+} from '../probe/host/text-file.ts'
+export { readUnitLog } from '../probe/host/unit-log.ts'
+export { BoundedBytes } from '../probe/http/bounded-bytes.ts'
+export type { HttpReply } from '../probe/http/http.ts'
+export { matchWithin } from '../probe/http/pattern.ts'
+export type { HttpRequest } from '../probe/http/request.ts'
+export type { ConnectionFacts, TlsFacts } from '../probe/net/connection-facts.ts'
+export { askNrpeVersion } from '../probe/net/nrpe.ts'
+export type { PingRequest } from '../probe/net/ping.ts'
+export type { ProxyVersion } from '../probe/net/proxy-header.ts'
+export { resolve } from '../probe/net/resolve.ts'
+export type { Target } from '../probe/net/target.ts'
+export { findHabit, mayBePlainHttp } from '../probe/net/usual-ports.ts'
+export { type Failure, failure, type Outcome, success, valueIfOk } from '../probe/outcome.ts'
+export { askFairly, doubts } from '../probe/overload.ts'
+export { handleEvents, pause, waitAtMost } from '../probe/pause.ts'
+export type { Probes } from '../probe/probes.ts'
+export {
+  type CommandOutcome,
+  type CommandResult,
+  delegateCommands,
+  environment,
+  explainKill,
+  explainTimeout,
+  findProgram,
+  killGroup,
+  limitTime,
+  locateProgram,
+  runChild,
+  runCommand,
+} from '../probe/programs/command.ts'
+export { startGuarded } from '../probe/programs/kill-children.ts'
+export { forFirstLook, readShared, shareSources } from '../probe/share.ts'
+export { explainSystemError } from '../probe/system-error.ts'
+export { findFamily } from '../probe/this-host.ts'
+export { Turns } from '../probe/turns.ts'

@@ -1,0 +1,14 @@
+/** The types that judges use. With them, a wrong rule id or a wrong key of `values` does not compile. */
+
+import type { FindingOf } from './core/finding.ts'
+import type { RuleIdOf } from './core/rule.ts'
+import type { ValuesOf } from './core/values.ts'
+import type { ruleTables } from './rules.ts'
+
+/** The id of a rule of any check. */
+export type RuleId = RuleIdOf<typeof ruleTables>
+
+/** The values of a problem whose rule may be any. */
+export type KnownValues = ValuesOf<typeof ruleTables>
+
+export type Finding = FindingOf<RuleId, KnownValues>

@@ -1,0 +1,61 @@
+import { type Check, defineMode } from '#runtime/check.ts'
+import { defineCheck } from '#runtime/suite.ts'
+import { judgeDrift } from './judge.ts'
+import { listDriftLabels } from './labels.ts'
+import { driftIdle, driftOptions, validateDrift } from './options.ts'
+import { driftRules } from './rules.ts'
+
+/** check_ipvs_drift compares the kernel's IPVS table with keepalived.conf. */
+export const check: Check = defineCheck({
+  name: 'check_ipvs_drift',
+  service: 'IPVS DRIFT',
+  summary: "The kernel's IPVS table matches keepalived.conf, and all real servers are up",
+  reads: ['keepalived.conf', 'ip_vs table'],
+  rules: driftRules,
+  modes: [
+    defineMode({
+      options: driftOptions,
+      positional: 'virtual-server',
+      declined: {
+        '-H --hostname':
+          'the check reads the kernel of its own host: run it on the director through NRPE or ssh',
+        '-p': 'use --virtual-server VIP:PORT to select a virtual server',
+      },
+      examples: [
+        {
+          argv: [],
+          about: 'Compare keepalived.conf with the kernel of this director. Needs no root.',
+        },
+        {
+          argv: ['-w', '75:', '-c', '50:'],
+          about: 'Accept that one real server of four is down.',
+        },
+        {
+          argv: ['--virtual-server', '192.0.2.10:80', '--per-service'],
+          about: 'Check one virtual server, and add its own performance data.',
+        },
+        {
+          argv: ['--up-warning', '3:', '--up-critical', '2:', '--per-real-server'],
+          about: 'Expect three real servers in each virtual server, and graph each of them.',
+        },
+        {
+          argv: [
+            '--config',
+            '/var/backups/d1/keepalived.conf',
+            '--config-id',
+            'd1',
+            '--table',
+            '/var/backups/d1/ip_vs',
+          ],
+          about: 'Compare saved files of another director.',
+        },
+      ],
+      validate: validateDrift,
+      idle: driftIdle,
+      isAboutItsHost: ({ table }) => table === undefined,
+      gather: async (...given) => (await import('./gather.ts')).gatherDrift(...given),
+      listLabels: listDriftLabels,
+      judge: judgeDrift,
+    }),
+  ],
+})

@@ -1,5 +1,0 @@
-import { flag } from '../../runtime/cli/option.ts'
-
-/** --firewall: without it, the check never runs sudo for the packet filter. */
-export const firewallOption = (section: string) =>
-  flag({ help: 'Read the rules of the packet filter with sudo if this user may not read them.', section })

@@ -1,0 +1,92 @@
+/** What `/health` of each member shows about the replicas. Version 3.0 has no `replication_state`. */
+import { catchUpSeconds, follows, leastLagBytes, patience, type Replication } from '#core/replication.ts'
+import { readAmount } from './condition.ts'
+
+export interface Member {
+  readonly isReplica: boolean
+  readonly isRunning: boolean
+  /** Milliseconds since the epoch. */
+  readonly started: number
+  readonly replayed: number
+  readonly timeline: number | undefined
+  /** The bytes of WAL that it has written or replayed. */
+  readonly location: number | undefined
+  readonly isPaused: boolean
+  readonly isStreaming: boolean
+  /** Such a member may be delayed on purpose. */
+  readonly isExcluded: boolean
+  /** It only reads an archive. */
+  readonly isOffline: boolean
+  /** The name and the address of each client that it sends WAL to. */
+  readonly receivers: readonly (readonly unknown[])[]
+}
+
+/** undefined for the answer of another program. */
+export function readMember(body: string): Member | undefined {
+  try {
+    const { patroni, role, state, xlog = {}, tags = {}, replication = [], ...rest } = JSON.parse(body)
+    if (typeof patroni !== 'object') return undefined
+    return {
+      isReplica: role === 'replica',
+      isRunning: state === 'running',
+      started: Date.parse(rest.postmaster_start_time),
+      replayed: Date.parse(xlog.replayed_timestamp),
+      timeline: readAmount(rest.timeline),
+      location: readAmount(xlog.location ?? xlog.replayed_location),
+      isPaused: xlog.paused === true,
+      isStreaming: rest.replication_state === 'streaming',
+      isExcluded: Boolean(tags.nofailover || tags.noloadbalance),
+      isOffline: Boolean(tags.nostream),
+      receivers: replication.map((each: Record<string, unknown>) => [
+        each.application_name,
+        each.client_addr,
+      ]),
+    }
+  } catch {
+    return undefined
+  }
+}
+
+export interface NamedMember extends Member {
+  /** Its name and its address in the pool. */
+  readonly names: readonly string[]
+}
+
+/**
+ * undefined for the leader, and if none is known: then no replica can follow.
+ * @param all the members of one cluster
+ * @param now milliseconds since the epoch
+ */
+export function findReplication(
+  member: NamedMember,
+  all: readonly NamedMember[],
+  now: number,
+): Replication | undefined {
+  const [leader, other] = all.filter(({ isReplica, isRunning }) => isRunning && !isReplica)
+  if (!member.isReplica || leader === undefined || other !== undefined) return undefined
+  if (!member.isRunning) return { state: 'starting' }
+  if (member.isPaused) return { state: 'stopped', reason: 'paused' }
+  const secondsSince = (time: number): number => Math.max(0, Math.floor((now - time) / 1000)) || 0
+  const receivers = all.flatMap(each => each.receivers)
+  const isOf = ({ names }: NamedMember, receiver: readonly unknown[]): boolean =>
+    names.some(name => receiver.includes(name))
+  const lag: number = Number(leader.location) - Number(member.location)
+  const age: number = secondsSince(member.replayed || member.started)
+  const uptime: number = Math.min(secondsSince(member.started), secondsSince(leader.started))
+  if (member.isStreaming || receivers.some(each => isOf(member, each))) {
+    if (member.isExcluded || age < patience.behind || !(lag >= leastLagBytes)) return follows
+    return uptime < catchUpSeconds ? { state: 'starting' } : { state: 'behind', seconds: age }
+  }
+  // It may connect with another name and from another address.
+  const hasStranger: boolean = receivers.some(each => !all.some(one => isOf(one, each)))
+  // A switchover begins a new timeline.
+  const isStale: boolean =
+    lag > 0 && member.timeline === leader.timeline && Math.min(age, uptime) >= patience.interrupted
+  if (hasStranger && !isStale) return follows
+  if (member.isOffline) return { state: 'unknown' }
+  return {
+    state: 'interrupted',
+    reason: 'not at leader',
+    seconds: isStale ? patience.interrupted : undefined,
+  }
+}

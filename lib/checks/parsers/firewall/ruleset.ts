@@ -1,0 +1,160 @@
+import { quoteWord, splitWords } from '@lvs/plugin/text'
+
+/** The rules of all packet filters of a network namespace, as plain JSON. */
+export type Ruleset = readonly Chain[]
+
+export type Hook = 'prerouting' | 'input' | 'forward' | 'output' | 'postrouting'
+
+export interface Chain {
+  /** The table with its program: `nft inet filter`, `iptables mangle`, `tc eth0`, `IPsec`. Rules jump only within their table. */
+  readonly table: string
+  readonly name: string
+  readonly families: readonly (4 | 6)[]
+  /** Where the kernel starts with this chain; undefined if only other chains lead here. */
+  readonly base?: Base
+  readonly rules: readonly Rule[]
+}
+
+export interface Base {
+  readonly hook: Hook
+  /** Chains with a lower number come first. */
+  readonly priority: number
+  /** It sees only the first packet of a connection. */
+  readonly isNat: boolean
+  /** It drops packets that no rule decides about. */
+  readonly drops: boolean
+}
+
+export interface Rule {
+  /** As its program shows it: `-p tcp --dport 80 -j DROP`, `handle 7`. Empty: it stands for the packets that skip its chain. */
+  readonly text: string
+  /** All of them must match. */
+  readonly conditions: readonly Condition[]
+  /** What it does with a packet, one after the other. */
+  readonly actions: readonly Action[]
+}
+
+/** A condition matches if the packet has one of the values; with `not`, if it has none of them. */
+export type Condition = { readonly not?: true } & (
+  | { readonly on: TextField; readonly values: readonly string[] }
+  | { readonly on: RangeField; readonly ranges: readonly Range[] }
+  /** `not` and a missing mask as in `mark & mask == value`. */
+  | { readonly on: 'mark'; readonly value: number; readonly mask: number }
+  /** Of these TCP flags, only `set` are set. */
+  | { readonly on: 'flags'; readonly among: readonly string[]; readonly set: readonly string[] }
+  /** A set of combined values: all conditions of one of these lists match. */
+  | { readonly on: 'any'; readonly lists: readonly (readonly Condition[])[] }
+  /** At most so many packets match in a second. */
+  | { readonly on: 'limit'; readonly perSecond: number }
+  /** A client has opened more connections than this in a moment; `isShared`: all clients together have. */
+  | { readonly on: 'connections'; readonly above: number; readonly isShared?: true }
+  /** Packets match after so many bytes in a second. */
+  | { readonly on: 'bytes'; readonly perSecond: number }
+  /** The route to the sender leads through another interface. */
+  | { readonly on: 'reverse path' }
+  /** Some packets match by chance. */
+  | { readonly on: 'chance' }
+  /** The sender is in a list that the check does not read, such as the bans in an ipset. */
+  | { readonly on: 'listed' }
+  /** The parser does not know it. */
+  | { readonly on: 'unknown' }
+)
+
+/**
+ * Fields with text values. Addresses are `192.0.2.10`, `192.0.2.0/24` or `192.0.2.1-192.0.2.9`; names of interfaces may end
+ * with `*`; states are those of connection tracking in lower case; types are the numbers of ICMP; `place` is the kind of the
+ * address for this host: `local`, `unicast`.
+ */
+export type TextField =
+  | 'family'
+  | 'protocol'
+  | 'source'
+  | 'address'
+  | 'place'
+  | 'in'
+  | 'out'
+  | 'state'
+  | 'type'
+
+/** `hops` is the TTL, or the hop limit of IPv6. */
+export type RangeField = 'port' | 'source port' | 'length' | 'hops'
+
+export const unknown: Condition = { on: 'unknown' }
+export const never: Condition = { on: 'any', lists: [] }
+export const always: Condition = { on: 'any', lists: [[]] }
+
+export type Range = readonly [from: number, to: number]
+
+export type Action =
+  | { readonly do: 'accept' | 'drop' | 'return' | 'notrack' }
+  | { readonly do: 'jump' | 'goto'; readonly chain: string }
+  /** The new mark is `(mark & ~mask) ^ value`. */
+  | { readonly do: 'mark'; readonly value: number; readonly mask: number }
+  /** It hands the packet to a program, and drops it if none reads this queue. */
+  | { readonly do: 'queue'; readonly number: number }
+  /** It restores a mark that the check does not know. */
+  | { readonly do: 'restore mark' }
+  /** DNAT and REDIRECT, with the new place if the rule names one; `source` is SNAT and MASQUERADE. */
+  | { readonly do: 'redirect' | 'source'; readonly to?: string }
+  /** It may decide about the packet. */
+  | { readonly do: 'unknown' }
+
+/** The ports to which these conditions limit a rule. */
+export function listPorts(conditions: readonly Condition[]): Range[] {
+  return conditions.flatMap(each => (each.on === 'port' && each.not !== true ? each.ranges : []))
+}
+
+/** The values of a field to which these conditions limit a rule. */
+export function listValues(conditions: readonly Condition[], on: TextField): string[] {
+  return conditions.flatMap(each => (each.on === on && each.not !== true ? each.values : []))
+}
+
+/** The values of the conditions about the sender that pass the test. A host may ban 50,000 clients, so this makes no other list. */
+export function listSources(
+  ruleset: Ruleset,
+  isSelected: (value: string, isNegated: boolean, rule: Rule) => boolean,
+): string[] {
+  const found = new Set<string>()
+  for (const { rules } of ruleset)
+    for (const rule of rules)
+      for (const each of rule.conditions)
+        if (each.on === 'source')
+          for (const value of each.values) if (isSelected(value, each.not === true, rule)) found.add(value)
+  return [...found]
+}
+
+const friends = new WeakMap<Ruleset, readonly string[]>()
+const fewFriends = 10
+
+/** The senders that rules name for another reason than a ban. None if they are many. */
+export function listFriends(ruleset: Ruleset): readonly string[] {
+  return friends.getOrInsertComputed(ruleset, () => {
+    const found = new Set<string>()
+    listSources(ruleset, (value, isNegated, { actions }) => {
+      if (found.size <= fewFriends && (isNegated || !actions.some(each => each.do === 'drop')))
+        found.add(value)
+      return false
+    })
+    return found.size > fewFriends ? [] : [...found]
+  })
+}
+
+/** The command that removes a rule. */
+export function removalOf(chain: Pick<Chain, 'table' | 'name'>, rule: Pick<Rule, 'text'>): string {
+  const [program = '', ...names] = chain.table.split(' ').map(quoteWord)
+  const name = quoteWord(chain.name)
+  // iptables-save puts a comment in double quotes, where a shell still runs commands.
+  const text = splitWords(rule.text)
+    .map(word => (word === '!' ? word : quoteWord(word)))
+    .join(' ')
+  if (program === 'tc') return `tc filter del dev ${names.join()} ${name} ${text}`
+  if (program === 'IPsec') return `ip xfrm policy delete ${text}`
+  return program === 'nft'
+    ? `nft delete rule ${names.join(' ')} ${name} ${text}`
+    : `${programIn(program, names)} -D ${name} ${text}`
+}
+
+/** `iptables`, `ip6tables -t mangle`: filter is the default table. */
+export function programIn(program: string, [table = 'filter']: readonly string[]): string {
+  return table === 'filter' ? program : `${program} -t ${table}`
+}

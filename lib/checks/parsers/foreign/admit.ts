@@ -1,0 +1,110 @@
+/**
+ * All text of other programs passes here before it is printed, sent or stored. Any part of it may be a password, so only
+ * the parts that known.ts lists come through. The caller names the command that shows the whole message on its host.
+ */
+
+import { shorten } from '@lvs/plugin/text'
+import { removeLogin } from '#core/url-login.ts'
+import { findKnown, type Piece } from './find-known.ts'
+import { httpReasons, plainWords } from './known.ts'
+
+/** Stands for the parts that stay on their host. */
+export const withheld: string = '…'
+
+const longest = { read: 1_000, shown: 160 }
+const separator: RegExp = /^[ :;,.-]{0,4}$|^ (?:in|for|to|from|at) $/
+const pairs: readonly string[] = ['()', '[]', "''", '""']
+
+let vocabulary: ReadonlySet<string> | undefined
+
+/**
+ * The known kinds of errors in a text, with its addresses and its places in configuration files:
+ * `cannot connect … 192.0.2.33:5432: Connection refused`. A second call changes nothing.
+ * @param isOwnWord for a program that begins each message with its own words. They count up to the first unknown one.
+ * @param declared the websites and folders that the configuration of the program names
+ */
+export function admit(
+  text: string,
+  isOwnWord?: (word: string) => boolean,
+  declared?: ReadonlySet<string>,
+): string {
+  const line: string = text.slice(0, longest.read).trim().replace(/\s+/g, ' ')
+  if (line === '') return ''
+  let [shown, at, isBeginning] = ['', 0, true]
+  const addBetween = (end: number): void => {
+    const between: string = line.slice(at, end)
+    const own: string = isBeginning && isOwnWord ? takeWords(between, isOwnWord) : ''
+    const isWhole: boolean = separator.test(between.slice(own.length))
+    shown += isWhole ? between : `${own.trimEnd()} ${withheld} `
+    isBeginning &&= isWhole
+  }
+  for (const { piece, index } of listPieces(line, declared)) {
+    if (index < at) continue
+    const around: number =
+      index > at && pairs.includes(`${line[index - 1]}${line[index + piece.length]}`) ? 1 : 0
+    if (shown.length + piece.length > longest.shown) break
+    addBetween(index - around)
+    at = index + piece.length + around
+    shown += line.slice(index - around, at)
+  }
+  addBetween(line.length)
+  return shorten(shown.replace(/^[ :;,.-]*(?:\u2026 | )|[ :;,.-]+$/g, ''), 2 * longest.shown) || withheld
+}
+
+/** The parts of a line that may be shown. They may overlap. A name alone explains no error. */
+function listPieces(line: string, declared: ReadonlySet<string> | undefined): Piece[] {
+  const pieces: Piece[] = findKnown(line)
+  if (declared === undefined || pieces.length === 0) return pieces
+  for (const { 0: word, index } of line.matchAll(/(?<![^ "'([<])[\w./-]+/g)) {
+    const piece: string | undefined = findDeclared(word, declared)
+    if (piece !== undefined) pieces.push({ piece, index })
+  }
+  return pieces.sort((one, other) => one.index - other.index || other.piece.length - one.piece.length)
+}
+
+/** The word itself, or the deepest declared folder that contains it. */
+export function findDeclared(word: string, declared: ReadonlySet<string> | undefined): string | undefined {
+  for (let end = word.length; end > 0; end = word.lastIndexOf('/', end - 1))
+    if (declared?.has(word.slice(0, end))) return word.slice(0, end)
+  return undefined
+}
+
+function takeWords(text: string, isOwnWord: (word: string) => boolean): string {
+  const first = text
+    .matchAll(/[^ ]+/g)
+    .find(([word]) => !separator.test(word) && !isOwnWord(word.replace(/[:;,.]$/, '')))
+  return text.slice(0, first?.index)
+}
+
+export function isPlainWord(word: string): boolean {
+  vocabulary ??= new Set(plainWords.trim().split(/\s+/))
+  return vocabulary.has(word.toLowerCase())
+}
+
+/** A message of a tool that the check has run, such as ssh or nft, in quotes. */
+export function admitMessage(text: string): string {
+  return `'${admit(text, isPlainWord)}'`
+}
+
+/** The program of a command line. A first word with `=` sets a variable. */
+export function admitCommand(command: string): string {
+  const [program = '', ...rest] = command.trim().split(/\s+/)
+  if (!/^[\p{L}\p{N}_./+-]+$/u.test(program)) return withheld
+  return rest.length === 0 ? program : `${program} ${withheld}`
+}
+
+/** The host of a URL, and its path as far as that consists of short words. Never the login or the query. */
+export function admitUrl(url: string): string {
+  const bare: string | undefined = removeLogin(url)
+  if (bare === undefined) return withheld
+  const [, origin = '', rest = ''] = /^((?:[a-z]{1,10}:)?\/\/[\w.:[\]-]*(?=[/?#]|$))?(.*)/s.exec(bare) ?? []
+  const [path = ''] =
+    /^(?:\/(?:(?:[a-z][a-z._-]{0,19}\d?|\d{1,3})(?=[/?#;]|$))?)*\??/.exec(rest.slice(0, 200)) ?? []
+  return `${origin}${path}${path === rest ? '' : withheld}`
+}
+
+/** `503 Service Unavailable`. A server may write anything after the number. */
+export function admitStatus(status: string): string {
+  const [, code = '', reason = ''] = /^(\d*) ?(.*)/s.exec(status) ?? []
+  return `OK${httpReasons}`.includes(reason) ? status : `${code} ${admit(reason)}`.replace(/ \u2026$/, '')
+}

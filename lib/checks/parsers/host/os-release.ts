@@ -1,0 +1,13 @@
+import { type Family, families, systems } from '#core/systems.ts'
+
+/** The family that /etc/os-release names. ID counts first, then the closest relative in ID_LIKE. */
+export function parseFamily(text: string): Family | undefined {
+  const ids: readonly string[] = ['ID', 'ID_LIKE'].flatMap(
+    name =>
+      new RegExp(`^${name}=(.*)`, 'm')
+        .exec(text)?.[1]
+        ?.toLowerCase()
+        .match(/[\w.-]+/g) ?? [],
+  )
+  return ids.flatMap(id => families.filter(family => systems[family].ids.includes(id)))[0]
+}

@@ -1,0 +1,146 @@
+import { formatEndpoint } from '#core/endpoint.ts'
+import { readHexEndpoint } from './field.ts'
+
+/** A connection of a client that IPVS forwards. Addresses and ports are as the kernel writes them: `C000020A 0050`. */
+export interface Connection {
+  readonly client: string
+  readonly port: string
+  /** The address and port that the client uses. */
+  readonly virtual: string
+  readonly server: string
+  readonly serverPort: string
+  readonly state: string
+  /** Seconds until the kernel forgets it. Each packet of the client starts this time again. */
+  readonly left: number
+}
+
+/**
+ * Seconds for which the kernel keeps a connection after the last packet of its client (tcp_timeouts in ip_vs_proto_tcp.c).
+ * ipvsadm --set changes those of ESTABLISHED and FIN_WAIT.
+ */
+export const usualTimes: Readonly<Record<string, number>> = {
+  SYN_RECV: 60,
+  ESTABLISHED: 900,
+  FIN_WAIT: 120,
+  TIME_WAIT: 120,
+  CLOSE_WAIT: 60,
+  LAST_ACK: 30,
+  CLOSE: 10,
+}
+/** Seconds after which a lost connection proves nothing: somebody may have fixed the cause. */
+export const recently = 30
+
+/** Its client has sent a packet in the last half minute. */
+export function isRecent({ state, left }: Connection): boolean {
+  return (usualTimes[state] ?? left) - left < recently
+}
+
+const opened: ReadonlySet<string> = new Set([
+  'ESTABLISHED',
+  'FIN_WAIT',
+  'TIME_WAIT',
+  'CLOSE_WAIT',
+  'LAST_ACK',
+])
+
+/** Only the state shows a complete handshake: ActiveConn of the table includes half-open connections. */
+export function hasHandshake({ state }: Connection): boolean {
+  return opened.has(state)
+}
+
+/** If somebody has changed the times, the youngest connection in each state shows the real one. */
+export function findTimes(connections: readonly Connection[]): ReadonlyMap<string, number> {
+  const longest = new Map<string, number>()
+  for (const { state, left } of connections) longest.set(state, Math.max(left, longest.get(state) ?? 0))
+  return new Map(
+    [...longest].map(([state, left]) => {
+      const usual = usualTimes[state] ?? left
+      const isUsual =
+        !['ESTABLISHED', 'FIN_WAIT'].includes(state) ||
+        (left <= usual && left > Math.max(usual / 2, usual - 60))
+      return [state, isUsual ? usual : left]
+    }),
+  )
+}
+
+/**
+ * The states whose time findTimes() can only guess, with that guess. Somebody has changed the time, or all these connections
+ * are idle: one look cannot tell.
+ */
+export function findGuessedTimes(connections: readonly Connection[]): ReadonlyMap<string, number> {
+  return new Map([...findTimes(connections)].filter(([state, time]) => time !== (usualTimes[state] ?? time)))
+}
+
+export function keyOf({ client, port, virtual }: Connection): string {
+  return `${client} ${port} ${virtual}`
+}
+
+/** The time that is left. Older kernels print an overdue timer as a negative difference without its sign: 18446744073709551. */
+function readSeconds(digits: string = ''): number {
+  return digits.length > 10 ? 0 : Number(digits)
+}
+
+const hex = '[\\dA-Fa-f]{4}'
+const address = `${hex}(?:${hex}|(?::${hex}){7})`
+const line = new RegExp(
+  `^TCP +(${address}) (${hex}) (${address} ${hex}) (${address}) (${hex}) ([A-Z_]+) +(LOCAL|SYNC) +(\\d+)\n`,
+  'gm',
+)
+
+/** The check only reads the start of a long list. Behind the last known connection, old ones may have moved into it. */
+export function selectNew(first: readonly Connection[], second: readonly Connection[]): Connection[] {
+  const known = new Set(first.map(keyOf))
+  const end: number = second.findLastIndex(each => known.has(keyOf(each)))
+  return second.slice(0, end + 1).filter(each => !known.has(keyOf(each)))
+}
+
+/**
+ * The TCP connections in `/proc/net/ip_vs_conn_sync` that this director forwards itself (ip_vs_conn_sync_seq_show in
+ * ip_vs_conn.c). Ignores entries of persistence, which have no client port, and a line that is cut at the end.
+ * @param origin `SYNC`: instead, the copies of those that the other director forwards
+ */
+export function parseConnections(text: string, origin: 'LOCAL' | 'SYNC' = 'LOCAL'): Connection[] {
+  const lines = text.matchAll(line)
+  const connections: Connection[] = []
+  // Thousands of lines: this is faster than a list of names.
+  for (const {
+    1: client = '',
+    2: port = '',
+    3: virtual = '',
+    4: server = '',
+    5: serverPort = '',
+    6: state = '',
+    7: from,
+    8: left,
+  } of lines) {
+    if (port !== '0000' && from === origin)
+      connections.push({ client, port, virtual, server, serverPort, state, left: readSeconds(left) })
+  }
+  return connections
+}
+
+const template = new RegExp(
+  `^[A-Z]+ +${address} 0000 ${address} (${hex}) (${address}) (${hex}) [A-Z_]+ +(?:LOCAL|SYNC) +(\\d+)\n`,
+  'gm',
+)
+
+/** The entries of persistence in the same file: one for each client. The kernel marks an invalid one with the ports 65535. */
+export function parseTemplates(text: string): Pick<Connection, 'server' | 'left'>[] {
+  return [...text.matchAll(template)].flatMap(({ 1: virtualPort, 2: server = '', 3: port, 4: left }) =>
+    virtualPort === 'FFFF' && port === 'FFFF' ? [] : { server, left: readSeconds(left) },
+  )
+}
+
+const flow = new RegExp(`^UDP +${address} (?!0000)${hex} ${address} ${hex} (${address}) `, 'gm')
+
+/** The real server of each entry for UDP in the same file. */
+export function parseFlows(text: string): string[] {
+  return [...text.matchAll(flow)].map(({ 1: server = '' }) => server)
+}
+
+/** `C000020A 0050` as `192.0.2.10:80`, and an address without a port as `192.0.2.10`. */
+export function formatPlace(place: string): string {
+  const [host = '', port] = place.split(' ')
+  const read = readHexEndpoint(`${host.includes(':') ? `[${host}]` : host}:${port ?? '0000'}`)
+  return formatEndpoint(read.address, port === undefined ? undefined : read.port)
+}

@@ -1,0 +1,91 @@
+import type { Mark } from '#core/mark.ts'
+
+export const mostTrackers = 30
+/** Only such a word is shown as the program of a script. Arguments and variables may contain secrets. */
+export const plainProgram = /^[\w./+-]{1,200}$/
+
+/** All that decides whether an instance wins the election against that of another director, with the share of its sync group. */
+export interface Candidate {
+  readonly priority: number
+  readonly nopreempt?: true
+  /** Seconds for which it accepts a MASTER with a lower priority. */
+  readonly preemptDelay?: number
+  /** The name of its sync group. */
+  readonly group?: string
+  readonly trackers: readonly Tracker[]
+  /** keepalived runs it when the instance becomes MASTER. */
+  readonly notify?: {
+    readonly keyword: string
+    readonly program: string
+    /** The service, if the command does nothing but start it. */
+    readonly starts?: string
+  }
+  /** Only a prediction needs it, so the answer of an agent lacks it. */
+  readonly conduct?: Conduct
+}
+
+/** Something that an instance tracks. An interface is only listed if it has a weight. */
+export interface Tracker {
+  readonly kind: 'script' | 'process' | 'file' | 'bfd' | 'interface'
+  readonly name: string
+  /** A positive weight counts while all is well, a negative one after a failure. With 0, a failure causes the FAULT state. */
+  readonly weight: number
+  /** Its success is the failure. `weight` already allows for that. */
+  readonly isReversed?: true
+  /** Why it has no effect. */
+  readonly ignoredFor?: 'sync group' | 'priority 255'
+  /** Of a file. */
+  readonly path?: string
+  /** Of a script: its program without arguments, the seconds between two runs, and the failed runs that make a failure. */
+  readonly program?: string
+  readonly interval?: number
+  readonly fall?: number
+}
+
+/** How an instance behaves over time, with the defaults of global_defs and the corrections of strict mode. */
+export interface Conduct {
+  /** All trackers, also the interfaces that keepalived tracks by itself. */
+  readonly watches: readonly Watch[]
+  /** down_timer_adverts: a BACKUP takes over if so many adverts are missing. */
+  readonly downAdverts: number
+  readonly switches: readonly Switch[]
+  /** The line of preempt_delay. */
+  readonly delayMark?: Mark
+  /** Keywords that change its elections in a way that predictions do not know. */
+  readonly unmodelled: readonly string[]
+}
+
+/** Keywords that are on or off. */
+export const switches = [
+  'skip_check_adv_addr',
+  'check_unicast_src',
+  'lower_prio_no_advert',
+  'higher_prio_send_advert',
+  'owner_ignore_adverts',
+  'v3_checksum_as_v2',
+  'unicast_fault_no_peer',
+  'promote_secondaries',
+] as const
+export type Switch = (typeof switches)[number]
+
+export interface Watch extends Tracker {
+  /** Its weight, or else the line that tracks it. */
+  readonly mark: Mark
+  /** Of a script: the successful runs that end a failure. init_fail has no effect: track_script resets it. */
+  readonly rise?: number
+
+  /** The process or the unit whose end is all that it notices. With `*` before it, a part of the name is enough. */
+  readonly looksFor?: string
+  /** Of a process or an interface: seconds until keepalived reacts to its end, and to its return. */
+  readonly downDelay?: number
+  readonly upDelay?: number
+  /** The sync group tracks it. */
+  readonly isOfGroup?: true
+}
+
+/** The short form of the watches. */
+export function listTrackers(watches: readonly Watch[]): Tracker[] {
+  return watches
+    .filter(({ kind, weight, ignoredFor }) => kind !== 'interface' || (weight !== 0 && !ignoredFor))
+    .map(({ mark, rise, looksFor, downDelay, upDelay, isOfGroup, ...tracker }) => tracker)
+}

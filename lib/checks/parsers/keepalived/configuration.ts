@@ -1,0 +1,295 @@
+/**
+ * The part of the model that may leave a director. model.ts explains the keys. Import only the types where zod is not needed:
+ * it is slow to load. A key that is added here must be optional, because older agents do not send it.
+ */
+import * as z from 'zod'
+import { parseAddress } from '#core/address.ts'
+import { list, type TypeOf } from '../schema.ts'
+import { plainProgram, switches } from './candidate.ts'
+import { toBits } from './values/address.ts'
+
+/** What every reader may rely on: a description, a saved look and the parser's Model all have it. */
+export type DescribedModel = TypeOf<typeof configurationSchema>
+export type DescribedInstance = TypeOf<typeof instance>
+export type DescribedHmac = TypeOf<typeof hmac>
+export type DescribedVip = TypeOf<typeof vip>
+export type DescribedVirtualServer = TypeOf<typeof virtualServer>
+export type OtherServer = TypeOf<typeof otherServer>
+export type DescribedRealServer = TypeOf<typeof realServer>
+export type DescribedChecker = TypeOf<typeof checker>
+/** The question of DNS_CHECK or UDP_CHECK, as far as it contains no secret. */
+export type PublicQuestion = TypeOf<typeof publicQuestion>
+
+export const address = z
+  .string()
+  .max(45)
+  .refine(text => parseAddress(text)?.text === text)
+export const port = z.int().min(0).max(65_535)
+export const path = z.string().max(4_096)
+/** keepalived reads lines of 1,024 bytes. */
+export const word = z.string().max(1_024)
+
+const amount = z
+  .number()
+  .min(-(2 ** 32))
+  .max(2 ** 32)
+const count = z
+  .number()
+  .min(0)
+  .max(2 ** 53)
+const seconds = z.number().min(0).max(5_000)
+const runs = z
+  .number()
+  .min(1)
+  .max(2 ** 31)
+const flag = z.literal(true).optional()
+const program = z.string().regex(plainProgram)
+const family = z.literal([4, 6])
+const method = z.enum(['DR', 'NAT', 'TUN'])
+const place = z.int().min(0).max(1e9)
+const mark = z.object({ file: path, line: place, column: place, length: place })
+const sourced = <Value extends z.ZodType>(value: Value) => z.object({ value, mark: mark.optional() })
+
+const tracking = {
+  trackScripts: list(sourced(word).extend({ isReversed: z.boolean() }), 1_000),
+  trackInterfaces: list(sourced(word).extend({ causesFault: z.boolean() }), 5_000),
+}
+
+const hmac = z.object({
+  mark,
+  keys: list(z.object({ id: amount, mark, bytes: word.optional() }), 256),
+  activeKey: amount,
+  mode: z.enum(['enforce', 'permissive', 'receive-only']),
+  antiReplay: z.enum(['time', 'monotonic']),
+})
+
+const vip = z.object({
+  family,
+  address,
+  prefix: z.int().min(0).max(128),
+  device: word.optional(),
+  excluded: z.boolean(),
+  mark,
+})
+
+const tracker = z.object({
+  kind: z.enum(['script', 'process', 'file', 'bfd', 'interface']),
+  name: word,
+  // keepalived accepts any number as the weight of a script.
+  weight: z.number(),
+  isReversed: flag,
+  ignoredFor: z.enum(['sync group', 'priority 255']).optional(),
+  path: path.optional(),
+  program: program.optional(),
+  interval: seconds.optional(),
+  fall: runs.optional(),
+})
+
+const watch = tracker.extend({
+  rise: runs.optional(),
+  looksFor: word.optional(),
+  downDelay: seconds.optional(),
+  upDelay: seconds.optional(),
+  isOfGroup: flag,
+  mark,
+})
+
+export const candidate = z.object({
+  priority: amount,
+  nopreempt: flag,
+  preemptDelay: seconds.optional(),
+  group: word.optional(),
+  trackers: list(tracker, 5_000),
+  notify: z.object({ keyword: word, program, starts: word.optional() }).optional(),
+  conduct: z
+    .object({
+      watches: list(watch, 5_000),
+      downAdverts: z.number().min(1).max(100),
+      // A later release may know more of them.
+      switches: list(word, 50).transform(names => switches.filter(each => names.includes(each))),
+      delayMark: mark.optional(),
+      unmodelled: list(word, 50),
+    })
+    .optional(),
+})
+
+/** Only predictions need these keys. They are absent before 0.10.0, and if the description would be too long. */
+export const elections = {
+  global: z.object({
+    delays: z.object({ startup: seconds.optional(), afterBoot: seconds.optional() }).optional(),
+  }),
+  instance: z.object({
+    strict: z.boolean().optional(),
+    candidate: candidate.optional(),
+    /** Absent before 0.10.0, too. */
+    drops: sourced(z.enum(['no_accept', 'strict mode'])).optional(),
+  }),
+}
+
+/** How each kind of block reacts to a failure. These keys are absent if the configuration `isAbridged`. */
+export const balancing = {
+  virtualServer: z.object({ alpha: z.boolean() }).partial(),
+  sorryServer: z.object({ inhibit: z.boolean() }).partial(),
+  realServer: z
+    .object({ inhibitOnFailure: z.boolean(), dynamicWeight: z.boolean(), upper: count, lower: count })
+    .partial(),
+  checker: z
+    .object({
+      alpha: z.boolean(),
+      delayLoop: count,
+      retry: count,
+      delayBeforeRetry: count,
+      warmup: count,
+      /** A checksum of its source and of the secret part of its question. It shows an edit of the check. */
+      edition: z.string().max(3),
+    })
+    .partial(),
+}
+
+const instance = z.object({
+  name: word,
+  mark,
+  interface: sourced(word).optional(),
+  state: sourced(z.enum(['MASTER', 'BACKUP'])),
+  routerId: sourced(amount).optional(),
+  priority: sourced(amount),
+  advertInterval: sourced(amount),
+  version: sourced(z.literal([2, 3])),
+  authentication: z.object({ type: z.enum(['PASS', 'AH']), password: word, mark }).optional(),
+  hmac: hmac.optional(),
+  hmacSecrets: list(word, 0).optional(),
+  nopreempt: mark.optional(),
+  unicastSource: sourced(address).optional(),
+  unicastPeers: list(sourced(address), 1_000),
+  multicastGroup: word.optional(),
+  useVmac: z.boolean(),
+  ownInterface: word.optional(),
+  vips: list(vip, 20_000),
+  ...tracking,
+  ...elections.instance.shape,
+})
+
+const target = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('address'), family, first: address, last: address, port, mark }),
+  z.object({
+    kind: z.literal('fwmark'),
+    family,
+    fwmark: z
+      .int()
+      .min(0)
+      .max(2 ** 32),
+    mark,
+  }),
+])
+
+const server = z.object({ family, address, port: port.optional(), method, mark })
+const publicQuestion = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('dns'), type: z.string().regex(/^[A-Z\d]{1,10}$/), name: word }),
+  z.object({
+    kind: z.literal('udp'),
+    payload: word.regex(/^(?:[\da-f]{2})+$/),
+    /** Without bytes, any content counts. `max: 0` is no limit. */
+    reply: z.object({ bytes: word.regex(/^(?:[\da-fx]{2})*$/), min: amount, max: amount }).optional(),
+  }),
+  z.object({ kind: z.literal('secret') }),
+])
+const checker = z.object({
+  type: word,
+  mark,
+  address: address.optional(),
+  port: port.optional(),
+  timeout: amount.optional(),
+  subject: word.optional(),
+  virtualHost: word.optional(),
+  /** Of HTTP_GET and SSL_GET: the number of pages, and whether one has a digest or a regular expression. */
+  pageCount: amount.optional(),
+  comparesPage: z.boolean().optional(),
+  /** The statuses from 400 on that the first page may have. Absent before 0.12.0. */
+  acceptedErrors: z.array(amount).max(200).optional(),
+  /** Absent before 0.10.0. A later agent may know other kinds. */
+  publicQuestion: publicQuestion.optional().catch(undefined),
+  ...balancing.checker.shape,
+})
+const realServer = server.extend({
+  weight: amount,
+  checkers: list(checker, 1_000),
+  /** Absent before 0.11.0. */
+  notifiesDown: flag,
+  ...balancing.realServer.shape,
+})
+
+const virtualServer = z.object({
+  name: word,
+  mark,
+  targets: list(target, 20_000),
+  protocol: z.enum(['TCP', 'UDP', 'SCTP']),
+  scheduler: word,
+  flags: list(word, 20),
+  method,
+  onePacket: z.boolean(),
+  persistence: z.object({ timeout: amount, granularity: amount, engine: word.optional() }).optional(),
+  quorum: amount,
+  hysteresis: amount,
+  haSuspend: z.boolean(),
+  sorryServer: server.extend(balancing.sorryServer.shape).optional(),
+  realServers: list(realServer, 20_000),
+  ...balancing.virtualServer.shape,
+})
+
+/** The entry has left the IPVS table. `recently`: a run has seen it within the last hour. */
+const gone = z.enum(['recently', 'long ago']).optional()
+
+const otherServer = virtualServer.extend({
+  origin: z.enum(['rules file', 'table']),
+  /** No run has seen a client of it. */
+  isUnused: flag,
+  gone,
+  realServers: list(realServer.extend({ gone }), 20_000),
+})
+
+const syncDaemon = z.object({
+  interface: word,
+  instance: word.optional(),
+  id: amount.optional(),
+  group: word.optional(),
+  port: port.optional(),
+})
+
+const most = { services: 20_000, members: 100_000 }
+export const tooManyServices = `it has more than ${most.services} services, or ${most.members} real servers in them`
+
+export const configurationSchema = z.object({
+  global: z.object({
+    /** Empty if nothing is known about the director. */
+    version: z.string().regex(/^[\w.]{0,30}$/),
+    routerId: sourced(word).optional(),
+    syncDaemon: sourced(syncDaemon).optional(),
+    nftablesIpvsStart: amount.optional(),
+    netNamespace: word.optional(),
+    ipvsNamespace: word.optional(),
+    /** Absent before 0.11.0: then it is unknown. */
+    dynamicInterfaces: z.boolean().optional(),
+    ...elections.global.shape,
+  }),
+  instances: list(instance, 5_000),
+  syncGroups: list(z.object({ name: word, mark, members: list(sourced(word), 5_000), ...tracking }), 5_000),
+  virtualServers: list(virtualServer, 20_000).refine(isWithinLimits, tooManyServices),
+  /** The virtual servers that a rules file or another program provides, not keepalived. Absent before 0.13.0. */
+  otherServers: list(otherServer, 20_000).refine(isWithinLimits, tooManyServices).optional(),
+  /** It comes from an agent before 0.10.0, or from a description that was too long. */
+  isAbridged: flag,
+})
+
+/** One range of addresses can stand for millions, and the plan handles each real server of each. */
+function isWithinLimits(blocks: readonly DescribedVirtualServer[]): boolean {
+  let [services, members] = [0, 0]
+  for (const { targets, realServers } of blocks) {
+    for (const each of targets) {
+      const isRange = each.kind === 'address' && each.first !== each.last
+      const size = isRange ? Math.max(1, Number(toBits(each.last) - toBits(each.first)) + 1) : 1
+      services += size
+      members += size * realServers.length
+    }
+  }
+  return services <= most.services && members <= most.members
+}

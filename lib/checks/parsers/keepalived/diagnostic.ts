@@ -1,0 +1,29 @@
+import type { Phrase } from '@lvs/plugin'
+import type { Action } from '#core/action.ts'
+import type { About } from '#core/finding.ts'
+import type { Mark } from '#core/mark.ts'
+import type { Values } from '#core/values.ts'
+import type { ParserRule } from './rules.ts'
+
+/** A problem in a configuration. The check that reports it decides its state. */
+export interface Diagnostic<Rule extends string = ParserRule, Text extends Phrase = string> {
+  readonly rule: Rule
+  /** One sentence, subject first, no full stop. */
+  readonly text: Text
+  readonly mark?: Mark
+  /** What to write or run. */
+  readonly hint?: readonly Action[]
+  /** The fix keeps the value that keepalived uses, although other fixes of this rule do not. */
+  readonly keepsValue?: true
+  /** Other places that belong to the problem, each with its part in it. */
+  readonly related?: readonly { readonly mark: Mark; readonly text: string }[]
+  /** Where its effect begins: diagnostics of later lines may be mere consequences. */
+  readonly from?: Mark
+  /** It is about the blocks that contain these places. Default: its mark and the related ones. */
+  readonly affected?: readonly Mark[]
+  /** These lists replace those of its blocks. */
+  readonly about?: About
+  readonly values?: Values
+  /** keepalived exits because of it, although it survives other problems of the same rule. */
+  readonly isFatal?: boolean
+}

@@ -1,0 +1,112 @@
+import { joinPhrases, type Phrase } from '@lvs/plugin'
+import { clean, quote } from '@lvs/plugin/text'
+import { partsOf } from '#core/phrase.ts'
+import type { Diagnostic } from '../diagnostic.ts'
+import { looksLikeKeyword } from './known-words.ts'
+import type { Line, Lines } from './lines.ts'
+import { hidden } from './secrets.ts'
+
+/** A quotation in a sentence, together with the quotes inside it. */
+const quotation = /(?<![^\s(])'.*?'(?=[\s,.:;)]|$)/g
+/** keepalived cuts words at many characters, so a sentence may contain any such piece of a secret. */
+const piece = /[\w\x80-\u2025\u2027-\uffff]+\u2026?/g
+/** A word with digits or capitals inside. Our own sentences have none. */
+const odd = /^(?=.{4})(?=.*[a-z]).+(?:[\dA-Z]|[^ -~])|^\d+[a-z].{2}/
+/** Only so many places of a problem are shown. */
+const placeLimit = 20
+
+/** Hides the secrets of the lines that a problem is about in all its sentences, names and values. */
+export function conceal<Found extends Diagnostic<string, Phrase>>(diagnostic: Found, lines: Lines): Found {
+  const { text, hint, mark, related, about, values } = diagnostic
+  const marks = [mark, ...(related ?? []).slice(0, placeLimit).map(each => each.mark)]
+  const found = marks.flatMap(each => (each && lines.find(each)) ?? []).map(listSecretPieces)
+  const isSecret = (word: string) =>
+    found.some(pieces =>
+      word.endsWith('…')
+        ? pieces.values().some(each => each.startsWith(word.slice(0, -1)))
+        : pieces.has(word),
+    )
+  // In our own words, a gap would reveal a password that is a plain word.
+  const known = lines.secrets.filter(secret => /[^A-Za-z_]/.test(secret))
+  const shownBefore = new Set<string>()
+  const hiddenWords = new Set<string>()
+  const hideInWord = (word: string) => {
+    const pieces = word.match(piece)?.filter(isSecret) ?? []
+    for (const each of pieces) shownBefore.add(each)
+    if (pieces.length === 0 && !lines.secrets.some(each => word.includes(each))) return word
+    hiddenWords.add(word)
+    // The keyword of `auth_pas=SECRET` stays visible.
+    const [start = '', name = ''] = /^([\w.-]+)[:=\s\uff1a\uff1d]/.exec(word) ?? []
+    const isPublic: boolean =
+      pieces.length > 0 && !name.match(piece)?.some(isSecret) && looksLikeKeyword(name)
+    return isPublic ? start + hidden : hidden
+  }
+  const hideOdd = (sentence: string) =>
+    known
+      .reduce((shown, secret) => shown.replaceAll(secret, hidden), sentence)
+      .replace(piece, word => (odd.test(word) && isSecret(word) ? hidden : word))
+  const hide = (sentence: string) =>
+    hideOdd(
+      sentence.replace(
+        quotation,
+        quoted =>
+          `'${quoted
+            .slice(1, -1)
+            .replace(/[^ ]+/g, hideInWord)
+            .replace(/\*{8}.*\*{8}/, hidden)}'`,
+      ),
+    )
+  // The sentence comes first: whatever is hidden there is hidden in the other parts too.
+  const sentence = joinPhrases(
+    partsOf(text).map(part => (typeof part === 'string' ? hide(part) : { parts: [part] })),
+  )
+  // A short word may be one of our own, unless it is the name of a definition.
+  const hideAgain = (words: string) =>
+    hideOdd(words).replace(piece, (word, at: number, all: string) =>
+      shownBefore.has(word) && (word.length > 2 || /[${]/.test(all.charAt(at - 1))) ? hidden : word,
+    )
+  // Quotes in a hint belong to a command, and a shell would expand asterisks.
+  const hideInHint = (words: string) => hideAgain(words).replaceAll(hidden, 'HIDDEN')
+  const hideValue = (value: string) => {
+    const words = quote(value).slice(1, -1).split(' ')
+    return words.some(word => hiddenWords.has(word)) ? hidden : hideAgain(words.join(' '))
+  }
+  const hideName = (name: string) => (hiddenWords.has(name) ? hidden : hideAgain(name))
+  return {
+    ...diagnostic,
+    text: sentence,
+    hint: hint?.map(each => ({
+      ...each,
+      text: hideInHint(each.text),
+      command: each.command && hideInHint(each.command),
+    })),
+    // The other lists contain only addresses and ports.
+    about: about && {
+      ...about,
+      instances: about.instances?.map(hideName),
+      interfaces: about.interfaces?.map(hideName),
+      trackers: about.trackers?.map(hideName),
+    },
+    values:
+      values &&
+      Object.fromEntries(
+        Object.entries(values).map(([key, value]) => [
+          key,
+          typeof value === 'string' ? hideValue(value) : value,
+        ]),
+      ),
+    related: related?.map((each, at) => ({ ...each, text: at < placeLimit ? hide(each.text) : '' })),
+  }
+}
+
+const piecesOfLines = new WeakMap<object, ReadonlySet<string>>()
+
+function listSecretPieces(line: Line): ReadonlySet<string> {
+  const list = (texts: readonly string[]) => new Set(texts.flatMap(text => clean(text).match(piece) ?? []))
+  const [secret = '', rest = ''] = line.foreign
+  return piecesOfLines.getOrInsertComputed(line, () =>
+    list(line.secrets)
+      .difference(list(line.others))
+      .union(list([secret]).difference(list([rest]))),
+  )
+}

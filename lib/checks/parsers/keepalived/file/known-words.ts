@@ -1,0 +1,41 @@
+import { nearest } from '@lvs/plugin/text'
+import { indexKeywords } from '../keyword.ts'
+import { rootKeywords } from '../keywords/root.ts'
+
+/** The keywords, by their normal form. */
+let keywords: ReadonlyMap<string, string> | undefined
+
+/**
+ * The keyword that a word is, or is a typo of: `lb_kind` for `lb_knd`, `LB-KIND` and `lb.kind`. Any other word at the
+ * beginning of a line may be a password.
+ */
+export function guessKeyword(written: string, typos?: number): string | undefined {
+  keywords ??= new Map(
+    indexKeywords(rootKeywords)
+      .keys()
+      .map(each => [normalize(each), each]),
+  )
+  const word: string = withoutAccents(written)
+  const plain: string = normalize(word)
+  const isUsual: boolean = /^(?:[a-z_]+|[A-Z_]+)$/.test(word)
+  if (!isUsual && !plain.includes('_')) return undefined
+  if (keywords.has(plain) || !/^[a-z_]{3,40}$/.test(plain)) return keywords.get(plain)
+  const similar = [...keywords.keys()].filter(
+    each => each[0] === plain[0] && Math.abs(each.length - plain.length) <= 2,
+  )
+  // Passwords have capitals and hyphens too, so such a word must be closer.
+  return keywords.get(nearest(plain, similar, typos ?? (isUsual ? undefined : 2)) ?? '')
+}
+
+/** `lb_kind` for `LB-KIND` and `lbKind`. */
+function normalize(word: string): string {
+  return word.replace(/[-.]|(?<=[a-z])(?=[A-Z])/g, '_').toLowerCase()
+}
+
+export function looksLikeKeyword(written: string, typos?: number): boolean {
+  return guessKeyword(written, typos) !== undefined
+}
+
+export function withoutAccents(text: string): string {
+  return text.normalize('NFD').replace(/[\u0300-\u036f]/g, '')
+}

@@ -1,0 +1,102 @@
+import { decodeBytes } from '#core/bytes.ts'
+import type { Mark } from '#core/mark.ts'
+import { guessKeyword, looksLikeKeyword, withoutAccents } from './known-words.ts'
+import { findSecret, type Stretch } from './secrets.ts'
+
+/** What the lines before say about a line: it is in a block with secrets, or it continues a secret. */
+type Context = 'block' | 'continued'
+
+const heading = /(?<![\w/.$-])(?:authenti\w{0,12}|auth_hmac)\b/i
+/** Settings in these blocks without a secret. */
+const plain =
+  /^(?:active_key\s+\d{1,3}|time_window\s+\d{1,3}|mode\s+(?:enforce|permissive|receive-only)|anti_replay\s+(?:time|monotonic)|key\s+\d{1,3}\s+"?file:\S+)$/
+
+/** Makes a function that finds the secret in one of these lines, by its index. */
+export function findSecretLines(lines: readonly string[]): (at: number) => Stretch | undefined {
+  let contexts: ReadonlyMap<number, Context> | undefined
+  return at => {
+    contexts ??= listContexts(lines)
+    const line = lines[at] ?? ''
+    if (contexts.get(at) === 'continued') return findSecret(line, 0)
+    if (contexts.get(at) === undefined || plain.test(line.trim())) return findSecret(line)
+    const [start = '', word = ''] = /^[ \t{]*([^ \t\r:={}]*)[ \t:=]*/.exec(line) ?? []
+    if (/^auth[_-](?:type|pass)/.test(word) || /^\s*key\s+\d{1,3}\s/.test(line)) return findSecret(line)
+    return findSecret(line, looksLikeKeyword(decodeBytes(word)) ? start.length : 0)
+  }
+}
+
+/** Braces, fixed values, small numbers and addresses. The last ones may follow a key of ldirectord. */
+const plainValue =
+  /^(?:[{}]*|[:=]|DR|NAT|TUN|TCP|UDP|PASS|MASTER|BACKUP|w?(?:rr|lc)|\d{1,3}|(?:[a-z]+=)?\d{1,3}(?:\.\d{1,3}){3}(?:[/:]\d{1,5})?|[\da-f]*:[\da-f]*:[\da-f:/]*)$/
+/** Also in a script other than Latin, or the id of a director. */
+const keywordForm =
+  /^(?:[a-z]+(?:_[a-z\d]+)*|[A-Z]+(?:_[A-Z]+)+|[A-Za-z]{0,20}[\xc6-\xff][A-Za-z\x80-\xff]{0,40}|@\w+)$/
+
+/** A keyword before its value, with punctuation or a pasted character between them. */
+const gluedKeyword = /^([\w.-]+)(?:[:=;,\x80-\xff]+|$)/
+
+/** A line with an unknown keyword may come from anywhere. Only a word like a keyword and plain values are shown. */
+export function findForeignPart(line: string, { column, length }: Mark): Stretch | undefined {
+  // A mark ends with the first byte of its last character.
+  const marked: number = column - 1 + length
+  const end: number = marked + line.slice(marked, marked + 3).search(/[^\x80-\xbf]|$/)
+  const keyword: string = line.slice(column - 1, end)
+  // The mark does not show where the text of a definition ends.
+  if (keyword.startsWith('$')) return undefined
+  // Before a comment character, any beginning of a password may look like a word.
+  const isWhole: boolean = !/[#!]/.test(line.charAt(end))
+  const isShown: boolean =
+    plainValue.test(keyword) ||
+    (isWhole && [keyword, withoutAccents(decodeBytes(keyword))].some(each => keywordForm.test(each))) ||
+    looksLikeKeyword(keyword.replace(/[\x80-\xff]+\d{0,3}/g, '').toLowerCase()) ||
+    isGluedSetting(keyword)
+  const [glued = '', name = ''] = gluedKeyword.exec(keyword) ?? []
+  if (!isShown && ![name, name.toLowerCase()].some(each => looksLikeKeyword(each)))
+    return findSecret(line, column - 1)
+  const start: number = isShown ? end : column - 1 + glued.length
+  const words = line.slice(start, 2_048).matchAll(/[^ \t\r]+/g)
+  const first = words.find(([word]) => !plainValue.test(word))
+  return first && findSecret(line, start + first.index)
+}
+
+/** True for `connect_port=8080` and `weight1`. Short keywords do not count: other programs have `key` and `user` too. */
+function isGluedSetting(word: string): boolean {
+  const [, name = '', value = ''] = /^([a-z_]{5,}|path)(?:[:=]|(?=\d{1,3}$))(.*)/.exec(word) ?? []
+  return guessKeyword(name) === name && findSecret(`${name} ${value}`) === undefined
+}
+
+function listContexts(lines: readonly string[]): ReadonlyMap<number, Context> {
+  const contexts = new Map<number, Context>()
+  let isInBlock = false
+  let previous = ''
+  for (const [at, line] of lines.entries()) {
+    const content = line.trim()
+    if (content === '' || /^[#!]/.test(content)) continue
+    // If another block begins, the closing brace is missing.
+    if (
+      content.startsWith('}') ||
+      (content.endsWith(' {') && looksLikeBlock(content)) ||
+      (lines[at + 1]?.trim() === '{' && looksLikeBlock(content))
+    )
+      isInBlock = false
+    if (continues(previous, content, contexts.get(at - 1))) contexts.set(at, 'continued')
+    else if (isInBlock) contexts.set(at, 'block')
+    isInBlock = (isInBlock || heading.test(content.split(/[#!]/, 1)[0] ?? '')) && !content.endsWith(' }')
+    previous = content
+  }
+  return contexts
+}
+
+function looksLikeBlock(content: string): boolean {
+  return /^(?:virtual|track|unicast|vrrp|real|static|global|bfd)_/.test(content)
+}
+
+/** People break long lines as in a shell, although keepalived does not allow it. */
+function continues(previous: string, content: string, context: Context | undefined): boolean {
+  const isBroken =
+    previous.endsWith('\\') ||
+    content.startsWith('-') ||
+    (previous.includes('"') && previous.split('"').length % 2 === 0 && content.includes('"')) ||
+    (previous.endsWith('auth_pass') && !/^auth_type/.test(content))
+  return isBroken && (context === 'continued' || findSecret(`${previous} x`) !== undefined)
+}

@@ -1,0 +1,104 @@
+import { fix } from '#core/action.ts'
+import type { Diagnostic } from '../diagnostic.ts'
+import { indexKeywords, type KeywordBlocks, type RootKeywords } from '../keyword.ts'
+import { identifyDiagnostic, keepFirst, mergeDiagnostics } from '../merge.ts'
+import { type Statement, textOf } from '../tree.ts'
+import { describeOddBrace, describeStrayBrace, findUnclosedBlocks, findUnopenedBlocks } from './braces.ts'
+import { addNote, toDiagnostic } from './cause.ts'
+import {
+  collectStrangers,
+  describeRedundantLine,
+  describeUnknownBlock,
+  describeUnknownKeyword,
+  isDisplaced,
+} from './misplaced-keywords.ts'
+import type { Reading, Stranger } from './reading.ts'
+import type { TextLine } from './text-line.ts'
+
+/**
+ * Reports problems of braces and keywords, each once. keepalived logs a line for every consequence of a missing
+ * brace, and each of its processes repeats it. Here the cause is one diagnostic, with its consequences
+ * attached.
+ */
+export function explainStructure(
+  lines: readonly TextLine[],
+  readings: readonly Reading[],
+  root: RootKeywords,
+): Diagnostic[] {
+  const strangers = collectStrangers(readings)
+  const opened = new Set(strangers.filter(each => each.opens).map(each => each.at + 1))
+  const odd = readings.flatMap(each => each.braces)
+  // Only mistakes need the index, and it takes long to build.
+  const places = indexKeywords(strangers.length + odd.length > 0 ? root : {})
+  const stray = odd.filter(({ kind, at }) => kind === 'unexpected' && !opened.has(at))
+  const braces = [
+    ...readings.flatMap(findUnopenedBlocks),
+    ...findUnclosedBlocks(lines, readings, root),
+    ...stray.map(({ at, mark }) => describeStrayBrace(at, mark, lines[at - 1], places)),
+  ]
+  // If a known block is in the wrong place after an earlier mistake, that mistake has displaced it. So the
+  // block is not a cause.
+  const unknownBlocks = strangers.filter(each => each.opens && !isDisplaced(each, places))
+  const first = Math.min(...[...braces, ...unknownBlocks].map(each => each.at))
+  const isCause = (each: Stranger) => each.opens && !(each.at > first && isDisplaced(each, places))
+  const found = [...braces, ...strangers.filter(isCause).map(each => describeUnknownBlock(each, places))]
+  found.sort((a, b) => a.at - b.at)
+  const causes = keepFirst(found, ({ diagnostic }) => identifyDiagnostic(diagnostic))
+  const loose: Diagnostic[] = []
+  const attach = (at: number, diagnostic: Diagnostic) => {
+    const cause = causes.findLast(each => each.at <= at)
+    if (cause === undefined) loose.push(diagnostic)
+    else addNote(cause, diagnostic)
+  }
+  for (const stranger of strangers) {
+    if (isCause(stranger)) continue
+    const diagnostic: Diagnostic =
+      causes.length === 0 && isRedundant(stranger, places, readings)
+        ? describeRedundantLine(stranger)
+        : describeUnknownKeyword(stranger, places)
+    if (isDisplaced(stranger, places)) attach(stranger.at, diagnostic)
+    else loose.push(diagnostic)
+  }
+  for (const { kind, mark, at } of odd) {
+    if (kind === 'extra' || (kind === 'unexpected' && opened.has(at)))
+      attach(at, describeOddBrace(kind, mark))
+  }
+  const isIntact: boolean =
+    causes.length === 0 &&
+    readings.every(({ remarks }) => remarks.length === 0) &&
+    loose.every(({ rule }) => rule !== 'unknown-keyword')
+  const others = mergeDiagnostics(loose)
+  return [...causes.map(toDiagnostic), ...(isIntact ? others.map(excuseExtraBrace) : others)]
+}
+
+/** A closing brace that ends a block too early displaces the following lines. Without such lines, it only is one too many. */
+function excuseExtraBrace(diagnostic: Diagnostic): Diagnostic {
+  if (diagnostic.rule !== 'extra-brace') return diagnostic
+  const text = 'this closing brace ends no block: keepalived ignores it'
+  return { rule: 'no-effect', text, mark: diagnostic.mark, hint: [fix('Remove it')] }
+}
+
+/**
+ * True if a line is in the wrong block, but each block that it may be meant for has the same line. These are the blocks
+ * that know its keyword, within the nearest enclosing block that has any.
+ */
+function isRedundant(stranger: Stranger, places: KeywordBlocks, readings: readonly Reading[]): boolean {
+  const homes: readonly string[] = places.get(stranger.word.text) ?? []
+  if (homes.length === 0) return false
+  const listHomes = (statements: readonly Statement[]): Statement[] =>
+    statements.flatMap(each =>
+      homes.includes(each.keyword) ? [each] : listHomes(each.block?.statements ?? []),
+    )
+  const scopes = [
+    ...stranger.path.toReversed().map(each => [each]),
+    readings.flatMap(each => each.statements),
+  ]
+  const meant: Statement[] | undefined = scopes
+    .values()
+    .map(listHomes)
+    .find(({ length }) => length > 0)
+  const line: string = textOf(stranger.words)
+  const hasLine = ({ block }: Statement): boolean =>
+    block?.statements.some(({ words }) => textOf(words) === line) === true
+  return meant?.every(hasLine) === true
+}

@@ -1,0 +1,117 @@
+import { count, listSome } from '@lvs/plugin/text'
+import { formatService } from '#core/service.ts'
+import type { Checker, RealServer, VirtualServer } from '../model.ts'
+import type { VirtualServerDraft } from './draft.ts'
+import { suggestCheck } from './suggest-check.ts'
+
+/** Reports settings that keepalived accepts without a message, although nobody can have intended them. */
+export function reportDoubts(draft: VirtualServerDraft, made: VirtualServer): void {
+  const { owner, report, engine, granularity } = draft
+  reportUnchecked(draft, made)
+  reportSlow(draft, made.realServers)
+  reportCopied(draft, made.realServers)
+  reportNarrow(draft, made.realServers)
+  for (const server of made.realServers) reportServer(server, draft)
+  if (engine !== undefined && made.persistence === undefined) {
+    const text = `persistence_engine has no effect: the virtual server is not persistent (${owner})`
+    report('idle-engine', engine.mark, text, 'Add persistence_timeout')
+  }
+  const isLost = granularity !== undefined && made.persistence?.granularity !== granularity
+  if (draft.group !== undefined && isLost) {
+    const text = `persistence_granularity has no effect with a group: keepalived tells clients apart by their whole address (${owner})`
+    const hint = 'Write a virtual_server for each address instead of the group'
+    report('idle-granularity', draft.mark, text, hint)
+  }
+}
+
+function reportUnchecked(
+  { realServers, mark, owner, report }: VirtualServerDraft,
+  { targets, protocol }: VirtualServer,
+): void {
+  const unchecked = realServers.filter(server => server.checkBlocks === 0)
+  const [first, ...others] = unchecked
+  if (first === undefined) return
+  const isAll = unchecked.length === realServers.length
+  const which = isAll
+    ? 'the real servers have'
+    : `${listSome(unchecked.map(({ name }) => name))} ${others.length > 0 ? 'have' : 'has'}`
+  const text = `${which} no check: keepalived sends clients there even when the server is down (${owner})`
+  const notes = isAll
+    ? []
+    : others.slice(0, 20).map(each => ({ mark: each.mark, text: 'not checked either' }))
+  // Thousands of virtual servers may share a group with thousands of entries.
+  const services: string[] = targets
+    .slice(0, 20)
+    .map(each =>
+      formatService(
+        each.kind === 'fwmark' ? { ...each, mark: each.fwmark } : { ...each, protocol, address: each.first },
+      ),
+    )
+  const hint = `Add ${suggestCheck(services)} to each real_server block`
+  report('unchecked', isAll ? mark : first.mark, text, hint, ...notes)
+}
+
+/** Somebody has copied a real_server block, and has not changed its connect_ip. */
+function reportCopied({ report, owner }: VirtualServerDraft, servers: readonly RealServer[]): void {
+  const keyOf = ({ address, port, question }: Checker) => JSON.stringify([address, port, question])
+  const elsewhere = servers.filter(({ address, checkers }) =>
+    checkers.every(each => (each.address ?? address) !== address),
+  )
+  if (elsewhere.length === 0) return
+  const own = new Set(
+    servers.flatMap(({ address, checkers }) => checkers.filter(each => each.address === address).map(keyOf)),
+  )
+  const copied = elsewhere.filter(
+    ({ checkers }) => checkers.length > 0 && checkers.every(each => own.has(keyOf(each))),
+  )
+  const check = copied[0]?.checkers[0]
+  if (check === undefined) return
+  const text = `the health check of ${listSome(copied.map(({ address }) => address))} asks another real server: connect_ip is ${check.address} (${owner})`
+  report('copied-check', check.mark, text, 'Remove connect_ip')
+}
+
+/** A browser opens six connections, and IPVS counts closed ones for two more minutes. */
+const fewest = 6
+
+function reportNarrow({ report, mark, owner }: VirtualServerDraft, servers: readonly RealServer[]): void {
+  if (servers.length === 0 || !servers.every(({ upper }) => upper > 0 && upper < fewest)) return
+  const most = servers.reduce((sum, { upper }) => sum + upper, 0)
+  const text = `uthreshold limits all real servers together to ${count(most, 'connection')}: IPVS refuses further clients (${owner})`
+  report('low-threshold', mark, text, 'Raise uthreshold, or remove it')
+}
+
+/** Seconds in which clients may meet a failed real server. The defaults of keepalived need less than five minutes. */
+const patience = 900
+
+function reportSlow(draft: VirtualServerDraft, servers: readonly RealServer[]): void {
+  const checked = servers.filter(({ checkers }) => checkers.length > 0)
+  const longest = Math.max(0, ...checked.map(({ checkers }) => Math.min(...checkers.map(timeToFail))))
+  if (longest <= patience) return
+  const minutes = Math.round(longest / 60)
+  const text = `a real server that fails gets clients for up to ${minutes} minutes, because its health check runs too rarely (${draft.owner})`
+  const hint = 'Write a shorter delay_loop, such as 6'
+  draft.report('slow-check', draft.delayLoop?.mark ?? draft.mark, text, hint)
+}
+
+/** The longest time until keepalived removes a failed real server. */
+function timeToFail({ delayLoop = 0, timeout = 0, retry = 0, delayBeforeRetry = 0 }: Checker): number {
+  return delayLoop + timeout + retry * (delayBeforeRetry + timeout)
+}
+
+function reportServer(
+  { address, port, lower, upper, mark, checkers }: RealServer,
+  draft: VirtualServerDraft,
+) {
+  const owner = `real server ${port ? `${address} ${port}` : address} of ${draft.owner}`
+  if (lower > upper) {
+    const text = `lthreshold ${lower} is above uthreshold ${upper}: the kernel refuses the real server (${owner})`
+    draft.report('reversed-thresholds', mark, text, 'Raise uthreshold above lthreshold, or remove both')
+  }
+  for (const check of checkers) {
+    // A check uses the port of the real_server line, not the port that keepalived adds later.
+    if (check.port !== 0 || check.type === 'PING_CHECK') continue
+    const text = `${check.type} has no port to connect to: it always fails (${owner})`
+    const hint = 'Add connect_port to the check, or a port to the real server'
+    draft.report('portless-check', check.mark, text, hint)
+  }
+}

@@ -1,0 +1,221 @@
+import { groupAlike } from '#core/group-alike.ts'
+import type { Diagnostic } from '../diagnostic.ts'
+import type { Keywords, Value } from '../keyword.ts'
+import { virtualServerKeywords } from '../keywords/virtual-server.ts'
+import { keepFirst } from '../merge.ts'
+import type { GlobalModel, RealServer, Script, VirtualServer } from '../model.ts'
+import { readLines } from '../reader.ts'
+import { collect, noteFirst, type Report } from '../report.ts'
+import type { Statement, Tree } from '../tree.ts'
+import type { CheckerWorld, VirtualServerDraft } from './draft.ts'
+import { finishVirtualServer } from './finish.ts'
+import { reportDoubts } from './lint.ts'
+import { findTargets, isByMark, type MarkPool, stretchOf } from './target.ts'
+
+export interface VirtualServers {
+  /** The virtual servers that keepalived adds to the kernel, in the order of their blocks. Duplicates are merged. */
+  readonly virtualServers: readonly VirtualServer[]
+  readonly scripts: readonly Script[]
+  readonly diagnostics: readonly Diagnostic[]
+}
+
+function has({ block }: Statement, keyword: string, words: number): boolean {
+  return block?.statements.some(each => each.keyword === keyword && each.words.length >= words) === true
+}
+
+/** Checks only need the names of tracked files and BFD instances. Other processes read the rest. */
+const trackedFile: Value<CheckerWorld> = {
+  take: ({ files }, statement) => {
+    const [, name] = statement.words
+    if (name !== undefined && has(statement, 'file', 2)) files.add(name.text)
+  },
+}
+
+const bfdInstance: Value<CheckerWorld> = {
+  take: ({ bfds }, statement) => {
+    const [, name] = statement.words
+    const isForCheckers = has(statement, 'checker', 1) || !has(statement, 'vrrp', 1)
+    if (name !== undefined && isForCheckers) bfds.add(name.text)
+  },
+}
+
+const keywords: Keywords<CheckerWorld> = {
+  ...virtualServerKeywords,
+  track_file: { shape: 'block', missing: 'exits', value: trackedFile },
+  vrrp_track_file: { shape: 'block', missing: 'exits', value: trackedFile },
+  bfd_instance: { shape: 'block', missing: 'exits', value: bfdInstance },
+}
+
+/** Reads the virtual servers from the tree of the checker process. The parser has already reported refused blocks. */
+export function readVirtualServers(
+  tree: Tree,
+  { nftablesIpvsStart: next, version }: Pick<GlobalModel, 'nftablesIpvsStart' | 'version'>,
+): VirtualServers {
+  const rules = {
+    value: 'invalid-setting',
+    misread: 'misread-number',
+    again: 'second-script',
+    deprecated: 'old-setting',
+    silent: { extra: 'ignored-words', replaced: 'repeated-setting' },
+  } as const
+  const { diagnostics, report } = collect(rules, version)
+  const world: CheckerWorld = {
+    owner: '',
+    taken: new Map(),
+    report,
+    virtualServers: [],
+    groups: new Map(),
+    removed: new Map(),
+    files: new Set(),
+    bfds: new Set(),
+    queue: [],
+  }
+  readLines(tree.statements, keywords, world)
+  const pool: MarkPool | undefined = next === undefined ? undefined : { taken: new Map(), next }
+  const made: VirtualServer[] = []
+  for (const draft of world.virtualServers) {
+    if (!linkGroup(draft) || isZeroMark(draft)) continue
+    const finished = finishVirtualServer(
+      draft,
+      pool !== undefined && draft.group !== undefined && isByMark(draft.group),
+    )
+    if (finished === undefined) continue
+    const targets = findTargets(draft, pool, finished.protocol)
+    reportDoubts(draft, { ...finished, targets })
+    const { name, mark, ...rest } = finished
+    made.push({ name, mark, targets, ...rest, realServers: collapse(finished.realServers, draft) })
+  }
+  const scripts = world.virtualServers.flatMap(draft => [
+    ...draft.scripts,
+    ...draft.realServers.flatMap(each => each.scripts),
+  ])
+  return { virtualServers: mergeDuplicates(made, report), scripts, diagnostics }
+}
+
+/**
+ * Links a virtual server to its group and uses the family of the group, like link_vsg_to_vs() of keepalived's
+ * ipwrapper.c. Returns false if keepalived ignores the virtual server.
+ */
+function linkGroup(draft: VirtualServerDraft): boolean {
+  const { front, world, family, statement, mark, owner, report } = draft
+  if (front.kind !== 'group') return true
+  const group = world.groups.get(front.group)
+  if (group === undefined) {
+    const removed = world.removed.get(front.group)
+    const what = removed === undefined ? 'does not exist' : 'is removed'
+    const text = `the group of ${owner} ${what}: keepalived ignores the virtual server when it runs`
+    const hint =
+      removed === undefined
+        ? `Add virtual_server_group ${front.group}, or correct the name`
+        : 'Correct the group'
+    const notes = removed === undefined ? [] : [{ mark: removed, text: 'the group' }]
+    report('unknown-group', statement.words[2]?.mark ?? mark, text, hint, ...notes)
+    return false
+  }
+  const { has4, has6 } = group
+  const isMixed = has4 && has6
+  if (family !== undefined && (isMixed || (family === 6 ? has4 : has6))) {
+    const what = isMixed ? 'IPv4 and IPv6' : has4 ? 'IPv4' : 'IPv6'
+    const text = `${owner} has IPv${family} real servers, but its group has ${what}: keepalived ignores the virtual server when it runs`
+    const hint = isMixed ? 'Forward by TUN, or make a group for each family' : 'Use addresses of one family'
+    report('group-family', mark, text, hint, { mark: group.mark, text: 'the group' })
+    return false
+  }
+  draft.group = group
+  draft.family ??= isMixed ? undefined : has4 ? 4 : has6 ? 6 : undefined
+  return true
+}
+
+/** keepalived treats the mark 0 as no mark, and creates a service for an address that nobody configured. */
+function isZeroMark({ front, statement, mark, owner, report }: VirtualServerDraft): boolean {
+  if (front.kind !== 'fwmark' || front.fwmark !== 0) return false
+  const text = `${owner} has no effect: no packet carries the mark 0`
+  report('zero-mark', statement.words[2]?.mark ?? mark, text, 'Use a mark from 1 on')
+  return true
+}
+
+/** Removes real servers that become duplicates because keepalived changes their port. The kernel keeps the first. */
+function collapse(
+  servers: readonly RealServer[],
+  { owner, report }: VirtualServerDraft,
+): readonly RealServer[] {
+  return keepFirst(servers, identifyRealServer, ({ address, port, mark }, first) => {
+    const name = port ? `${address} ${port}` : address
+    const text = `keepalived gives two real servers the same port: the kernel only keeps the first ${name} (${owner})`
+    const note = noteFirst(first.mark)
+    report('collapsed-real-server', mark, text, 'Remove one of the two blocks', note)
+  })
+}
+
+function identifyRealServer({ address, port }: RealServer): string {
+  return `${address} ${port}`
+}
+
+/**
+ * Merges virtual servers with exactly the same services, and reports those that share only some. The kernel uses the
+ * settings of the first one and the real servers of all.
+ */
+function mergeDuplicates(all: readonly VirtualServer[], report: Report): readonly VirtualServer[] {
+  // The key of a large group is long, so it is made once.
+  const keys = new Map<VirtualServer['targets'], Record<string, string>>()
+  const alike = groupAlike(all, server => {
+    const known = keys.getOrInsert(server.targets, {})
+    known[server.protocol] ??= keyOf(server)
+    return known[server.protocol]
+  })
+  const kept = alike.map(servers => {
+    const [first, ...others] = servers
+    if (others.length === 0) return first
+    for (const server of others) reportDuplicate(server, first, 'is defined twice', report)
+    const realServers = servers.flatMap(each => each.realServers)
+    return { ...first, realServers: keepFirst(realServers, identifyRealServer) }
+  })
+  for (const [first, second] of findOverlaps(kept)) {
+    reportDuplicate(second, first, `has services of virtual server ${first.name} too`, report)
+  }
+  return kept
+}
+
+function keyOf({ targets, protocol }: VirtualServer): string {
+  return targets
+    .map(target => stretchOf(target, protocol))
+    .map(({ line, first, last }) => `${line} ${first} ${last}`)
+    .join('\n')
+}
+
+/** Returns pairs of virtual servers that share a service, the earlier one first. Each later one is in only one pair. */
+function findOverlaps(servers: readonly VirtualServer[]): [VirtualServer, VirtualServer][] {
+  const stretches = servers
+    .flatMap((server, at) =>
+      server.targets.map(target => ({ server, at, ...stretchOf(target, server.protocol) })),
+    )
+    .sort((a, b) => compare(a.line, b.line) || compare(a.first, b.first) || a.at - b.at)
+  const found = new Map<number, [VirtualServer, VirtualServer]>()
+  let widest = stretches[0]
+  for (const stretch of stretches.slice(1)) {
+    if (widest === undefined || stretch.line !== widest.line) widest = stretch
+    else {
+      if (stretch.first <= widest.last && stretch.at !== widest.at) {
+        const [first, second] = stretch.at < widest.at ? [stretch, widest] : [widest, stretch]
+        if (!found.has(second.at)) found.set(second.at, [first.server, second.server])
+      }
+      if (stretch.last > widest.last) widest = stretch
+    }
+  }
+  return [...found].sort(([a], [b]) => a - b).map(([, pair]) => pair)
+}
+
+function compare<T extends string | bigint>(a: T, b: T): number {
+  return a < b ? -1 : a > b ? 1 : 0
+}
+
+function reportDuplicate(
+  { name, mark }: VirtualServer,
+  first: VirtualServer,
+  what: string,
+  report: Report,
+): void {
+  const text = `virtual server ${name} ${what}: the kernel uses the settings of the first one and the real servers of both`
+  const hint = 'Remove one of the two blocks, or change its address, port or protocol'
+  report('duplicate-virtual-server', mark, text, hint, noteFirst(first.mark))
+}

@@ -1,0 +1,144 @@
+import type { Phrase } from '@lvs/plugin'
+import type { Action, Hint } from '#core/action.ts'
+
+/** What the log shows before a change. Plain JSON: an agent sends it to the monitoring host. */
+export interface Cause {
+  /** `script`, `link`. A later agent may send kinds that this version does not have. */
+  readonly kind: string
+  /** `the tracked script chk failed`. A number of times and a host may follow. */
+  readonly text: string
+  /** The tracker, interface or address that the text names. */
+  readonly name?: string
+  /** The words in parentheses: `exited with status 1`. */
+  readonly detail?: string
+}
+
+export type LogChild = 'vrrp' | 'checkers' | 'bfd'
+
+/** A line that keepalived, the kernel or systemd has logged, from a journal or a file. */
+export interface LogLine {
+  /** Milliseconds since the epoch; undefined if the line has no readable time. */
+  readonly time: number | undefined
+  /** `systemd`: a line about keepalived.service. `logger`: journald or rsyslog has dropped messages. */
+  readonly source: 'keepalived' | 'kernel' | 'systemd' | 'logger'
+  /** As a file names it. */
+  readonly host?: string
+  readonly pid: number | undefined
+  /** The process of keepalived, if its name in the log shows it. */
+  readonly child?: LogChild
+  /** The rest of its tag: the network namespace and the `instance` of this keepalived, joined by an underscore. */
+  readonly instance?: string
+  /** 0 (emerg) to 7 (debug), as in syslog(3); undefined in most files. */
+  readonly priority: number | undefined
+  /** The message without time, host and process. */
+  readonly text: string
+}
+
+/** A part of the log that could not be read. */
+export interface Unread {
+  /** `the kernel's log`. */
+  readonly what: string
+  /** The reason, as in a Failure. */
+  readonly kind?: string
+  readonly text: string
+  readonly hint?: Hint
+}
+
+/** Lines that may be from keepalived, but that the check could not read or understand. */
+export interface Gap {
+  readonly text: string
+  readonly hint?: Hint
+  /** They are not newer than this, in milliseconds since the epoch. */
+  readonly until: number
+  /** The check has understood no line after them. */
+  readonly isLast?: true
+}
+
+/** Why new messages of keepalived do not reach the log: then it only shows the past. */
+export interface Silence {
+  readonly cause: 'read-only' | 'full' | 'no syslog' | 'no messages' | 'filtered'
+  readonly text: string
+  readonly hint: readonly Action[]
+}
+
+export interface LogReading {
+  /** `the journal`, `/var/log/syslog`, `/var/log/syslog and /var/log/syslog.1`. */
+  readonly from: string
+  /** Oldest first. */
+  readonly lines: readonly LogLine[]
+  /**
+   * The reading is complete since then, in milliseconds since the epoch. This is later than requested if the log begins
+   * later, was too long or was rotated. undefined if unknown.
+   */
+  readonly completeSince: number | undefined
+  /** The log has older lines than these times, but too many to read. */
+  readonly cutAt?: { readonly keepalived?: number; readonly kernel?: number }
+  /** The newest one. */
+  readonly gap?: Gap
+  /** False if the log contains no line of keepalived at all: keepalived may write to another log. */
+  readonly knowsKeepalived: boolean
+  readonly unread: readonly Unread[]
+  /** The namespace of the journal. */
+  readonly namespace?: string
+  /** A setting of systemd keeps the messages of keepalived from this log. */
+  readonly filter?: Silence
+  /** It is the output of a container, not a file of syslog. */
+  readonly isOfContainer?: true
+  /** Process ids of keepalived in the log, also in lines that are older than requested. */
+  readonly pids?: readonly number[]
+  /** When the requested run of keepalived has logged its start. From then on, `lines` contain all roles and lasting faults. */
+  readonly started?: number
+  /** The file with the newest lines, and its last change in milliseconds since the epoch; undefined for the journal. */
+  readonly file?: { readonly path: string; readonly modified: number }
+}
+
+export type VrrpState = 'MASTER' | 'BACKUP' | 'FAULT'
+
+/** An instance has changed its role. */
+export interface Transition {
+  readonly time: number | undefined
+  readonly instance: string
+  readonly to: VrrpState
+  /** The first role after a start or reload of keepalived. */
+  readonly initial: boolean
+}
+
+export interface Reload {
+  readonly time: number | undefined
+  readonly kind: 'start' | 'reload' | 'stop'
+}
+
+/** keepalived has added a real server to a virtual server or removed it. */
+export interface ServerChange {
+  readonly isRemoval: boolean
+  /** `[192.0.2.11]:tcp:80`. */
+  readonly server: string
+  /** `[192.0.2.10]:tcp:80`, `FWM 1`. */
+  readonly virtualServer: string
+  /** The health check that has failed before a removal. */
+  readonly cause?: Cause
+}
+
+/** One or more log lines about the same problem. Plain JSON, so that it can be part of the facts. */
+export interface Trouble {
+  /** `vrid-taken`, `passwords-differ`, `child-died`. */
+  readonly id: string
+  /** The instance, interface or script concerned: see aboutTrouble(). */
+  readonly subject?: string
+  readonly state: 'advice' | 'warning' | 'critical'
+  /** The address of the host that it concerns, if the line contains it. */
+  readonly sender?: string
+  /** A sentence with its subject. */
+  readonly text: Phrase
+  /** What else its line contains, apart from the subject and the sender. */
+  readonly logged?: readonly string[]
+  readonly hint?: readonly Action[]
+  readonly count: number
+  /** It is a state that has not ended, not an event. */
+  readonly lasts?: true
+  /** keepalived would not log its end, so it may be over. */
+  readonly unsure?: true
+  /** Times of the first and of the last line. */
+  readonly since: number | undefined
+  readonly time: number | undefined
+}

@@ -1,0 +1,99 @@
+import { type Phrase, say } from '@lvs/plugin'
+import { quoteWord } from '@lvs/plugin/text'
+import { type Action, daemon, fix, look, runAfter, runCommand } from '#core/action.ts'
+import type { About } from '#core/finding.ts'
+import { thisHost } from '#core/phrase.ts'
+import type { Trouble } from './event.ts'
+import { ofInstance } from './instance-line.ts'
+import { newProcess, untilReload } from './reloads.ts'
+import { aboutInterface, aboutTracker } from './subjects.ts'
+import type { TroubleKind } from './trouble-kind.ts'
+
+/** An instance leaves the FAULT state, or keepalived starts again. */
+const ending = new RegExp(`${ofInstance('Entering (?:MASTER|BACKUP) STATE').source}|${newProcess.source}`)
+
+/**
+ * Why an instance is in FAULT state, if that is neither a tracked script nor visible on this host. keepalived logs it when
+ * the state begins, and only some causes in the line of the instance.
+ */
+export const faultTroubles: readonly TroubleKind[] = [
+  {
+    id: 'fault-cause',
+    state: 'critical',
+    lasts: 'until ended',
+    endedBy: ending,
+    patterns: [
+      ofInstance(
+        String.raw`(?:entering FAULT state \()?(tracked file) (\S{1,200}) (?:now FAULT state|has status)`,
+      ),
+      ofInstance(String.raw`entering FAULT state \((tracked process) (\S{1,200}) quorum not achieved`),
+      ofInstance(String.raw`Tracked (BFD) instance (\S{1,200}) is DOWN`),
+      ofInstance(String.raw`entering FAULT state \(no (IPv[46]) address for interface`),
+      ofInstance(String.raw`entering FAULT state \((interface) (\S{1,40}) down\)`),
+      ofInstance(String.raw`entering FAULT state \((src) address not configured`),
+      ofInstance('Cannot use unicast without any (peers)'),
+    ],
+    text: (_, kind = '', name = '') => texts[kind]?.(name) ?? `its interface has no ${kind} address`,
+    hint: (_, kind = '', name = '') => hints[kind]?.(name) ?? [look('Check the addresses', 'ip -br address')],
+  },
+  {
+    // These lines do not name the instances.
+    id: 'tracking-lost',
+    state: 'critical',
+    lasts: 'until ended',
+    endedBy: new RegExp(
+      String.raw`^Quorum gained for tracked process (\S{1,200})$|^Received BFD event: instance \S{1,200} is in state Up|${newProcess.source}`,
+    ),
+    patterns: [
+      /^Quorum lost for (tracked process) (\S{1,200})$/,
+      /^Received (BFD) event: instance (\S{1,200}) is in state Down/,
+    ],
+    text: (kind = '', name = '') => texts[kind]?.(name) ?? '',
+    hint: (kind = '', name = '') => hints[kind]?.(name) ?? [],
+    subject: (_, name = '') => name,
+  },
+  {
+    // keepalived may not open its sockets on the new interface. It then logs BACKUP, but has no part in any election.
+    id: 'link-deleted',
+    state: 'warning',
+    ...untilReload,
+    about: aboutInterface,
+    patterns: [/^Interface (\S{1,40}) deleted$/],
+    text: name => `interface ${name} was deleted`,
+    hint: [runCommand(daemon.restart, 'Restart keepalived, so that it uses the new interface')],
+  },
+]
+
+const texts: Readonly<Record<string, (name: string) => Phrase>> = {
+  'tracked file': name => `the tracked file ${name} reports a fault`,
+  'tracked process': name => `the tracked process ${name} does not run as expected`,
+  BFD: name => `the tracked BFD session ${name} is down`,
+  interface: name => `interface ${name} was down`,
+  src: () => say`its source address is not on ${thisHost}`,
+  peers: () => 'it has no unicast peers',
+}
+const hints: Readonly<Record<string, (name: string) => Action[]>> = {
+  'tracked file': name => [
+    look(
+      'Find the file and who writes it',
+      daemon.search(`grep -rn -A 3 ${quoteWord(`track_file ${name}`)}`),
+    ),
+  ],
+  'tracked process': name => [look('Find out why it does not run', `ps -C ${quoteWord(name)}`)],
+  BFD: () => [look('Check whether the neighbour answers', daemon.search('grep -rn -A 5 bfd_instance'))],
+  interface: name => [
+    look('Check whether it is up now', `ip -br link show ${quoteWord(name)}`),
+    runAfter('If it is,', daemon.restart),
+  ],
+  src: () => [
+    look('Compare unicast_src_ip or mcast_src_ip with the addresses of this host', 'ip -br address'),
+  ],
+  peers: () => [fix('Add the other directors to unicast_peer')],
+}
+
+/** What the line of such a trouble names as the cause. */
+export function aboutFaultCause({ id, subject, logged: [kind = '', name] = [] }: Trouble): About {
+  if (id === 'tracking-lost') return aboutTracker(subject ?? '')
+  if (name === undefined) return {}
+  return kind === 'interface' ? aboutInterface(name) : aboutTracker(name)
+}

@@ -1,0 +1,128 @@
+import { months } from '#core/days.ts'
+import { type LogClock, resolveTime } from '../clock.ts'
+import { monthNames } from './month-names.ts'
+
+/** The time at the beginning of a line, and the rest of the line. */
+export interface Stamped {
+  /** Computed on demand: the times of other programs rarely matter. undefined for an unknown month or an invalid date. */
+  readonly time: () => number | undefined
+  /** `syslog`: host, tag and message follow. `console`: only the message follows, as in keepalived's own log files. */
+  readonly style: 'syslog' | 'rfc5424' | 'console'
+  readonly rest: string
+}
+
+const clockTime = String.raw`(?<hour>\d{2}):(?<minute>\d{2}):(?<second>\d{2}(?:[.,]\d{1,9})?)(?: (?<half>[AP]M))?`
+const weekday = '(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun) '
+const month = String.raw`(?<month>[^ \t:"]{1,24}(?: [^ \t:"]{1,16}){0,2}?)`
+const day = String.raw`(?<day>\d{1,2})`
+const year = String.raw`(?<year>(?:19|20)\d{2})`
+/** The length and the priority that the syslog protocol puts before a line. */
+const priority = String.raw`(?:(?:\d{1,5} )?<\d{1,3}>(?:(?<version>1) (?=\d{4}-))?)?`
+
+/** Minutes east of UTC. Some names have several meanings. */
+const zones: Readonly<Record<string, readonly number[]>> = {
+  ...{ Z: [0], UTC: [0], GMT: [0], WET: [0], WEST: [60], BST: [60], CET: [60], CEST: [120], EET: [120] },
+  ...{ EEST: [180], MSK: [180], WAT: [60], CAT: [120], SAST: [120], EAT: [180], IDT: [180], PKT: [300] },
+  ...{ IST: [330, 120, 60], WIB: [420], HKT: [480], AWST: [480], JST: [540], KST: [540], ACST: [570] },
+  ...{ ACDT: [630], AEST: [600], AEDT: [660], NZST: [720], NZDT: [780], HST: [-600], AKST: [-540] },
+  ...{ AKDT: [-480], PST: [-480, 480], PDT: [-420], MST: [-420], MDT: [-360], CST: [-360, 480], CDT: [-300] },
+  ...{ EST: [-300], EDT: [-240], AST: [-240], ADT: [-180] },
+}
+const zone = String.raw`(?: ?(?<zone>[+-]\d{2}(?::?\d{2})?|${Object.keys(zones).join('|')}))?`
+
+/** `Wed Nov 25 10:00:00 2026: `, with --log-console and --log-file. */
+const consoleStamp = new RegExp(`^${weekday}(?<month>[A-Z][a-z]{2}) {1,2}${day} ${clockTime} ${year}:(?: |$)`)
+
+const stamps: readonly RegExp[] = [
+  // 2026-11-25T10:00:00.123456+01:00, and of journalctl: Wed 2026-11-25 10:00:00 CET
+  String.raw`(?:${weekday})?${year}[-/](?<month>\d{2})[-/]${day}[T ]${clockTime}${zone}`,
+  // 25.11.2026 10:00:00. With slashes, nobody knows whether the day or the month comes first.
+  String.raw`${day}\.(?<month>\d{2})\.${year} ${clockTime}${zone}`,
+  // OpenWrt: Wed Nov 25 10:00:00 2026
+  `${weekday}${month} {1,2}${day} ${clockTime}${zone} ${year}`,
+  // syslog-ng: 2026 Nov 25 10:00:00
+  `${year} ${month} {1,2}${day} ${clockTime}`,
+  // Nov 25 10:00:00. Some languages pad the month with blanks.
+  ` ?${month} {1,5}${day} (?:${year} )?${clockTime}`,
+  String.raw`(?<epoch>\d{10}(?:\.\d{1,9})?)`,
+].map(stamp => new RegExp(String.raw`^${priority}\[?${stamp}\]?(?:[ \t]|$)`))
+
+/** In a flood, many lines have the same time. */
+let previous: { stamp: string; clock: LogClock; time: number | undefined } | undefined
+
+export function readStamp(line: string, clock: LogClock): Stamped | undefined {
+  let found = consoleStamp.exec(line)
+  const isConsole = found !== null
+  for (const pattern of stamps) found ??= pattern.exec(line)
+  if (found === null) return undefined
+  const { 0: stamp, groups = {} } = found
+  return {
+    time: () => {
+      if (previous?.stamp !== stamp || previous.clock !== clock)
+        previous = { stamp, clock, time: resolveGroups(groups, clock) }
+      return previous.time
+    },
+    style: isConsole ? 'console' : groups.version === undefined ? 'syslog' : 'rfc5424',
+    rest: line.slice(stamp.length),
+  }
+}
+
+/** Removes the time that keepalived adds with --log-console, because the journal or the container has its own. */
+export function withoutConsoleStamp(text: string): string {
+  return text.replace(consoleStamp, '')
+}
+
+function resolveGroups(groups: Partial<Record<string, string>>, clock: LogClock): number | undefined {
+  if (groups.epoch !== undefined) return Math.trunc(Number(groups.epoch) * 1000)
+  const written = {
+    year: groups.year === undefined ? undefined : Number(groups.year),
+    day: Number(groups.day),
+    hour: readHour(Number(groups.hour), groups.half),
+    minute: Number(groups.minute),
+    second: Number(groups.second?.replace(',', '.')),
+  }
+  const zoned = { now: clock.now, offsets: readOffsets(groups.zone, clock) }
+  const times = readMonth(groups.month ?? '').flatMap(
+    each => resolveTime({ ...written, month: each }, zoned) ?? [],
+  )
+  // With the latest meaning of a month, no line seems older than it is.
+  return times.length === 0 ? undefined : Math.max(...times)
+}
+
+function readHour(hour: number, half: string | undefined): number {
+  return half === undefined ? hour : (hour % 12) + (half === 'PM' ? 12 : 0)
+}
+
+function readOffsets(name: string | undefined, { offsets }: LogClock): readonly number[] {
+  if (name === undefined) return offsets
+  const meanings = zones[name]
+  if (meanings !== undefined) {
+    const local = meanings.filter(each => offsets.includes(each))
+    return local.length > 0 ? local : meanings
+  }
+  const minutes = Number(name.slice(1, 3)) * 60 + (name.length > 3 ? Number(name.slice(-2)) : 0)
+  return [name.startsWith('-') ? -minutes : minutes]
+}
+
+let monthsByName: Map<string, Set<number>> | undefined
+
+/**
+ * 1 to 12. Several if languages disagree: `lis` is November in Polish, but October in Croatian. None if it is unknown.
+ * An English name has only its English meaning, although `Jan` is June in Sesotho.
+ */
+function readMonth(word: string): readonly number[] {
+  const english = months.indexOf(word)
+  if (english >= 0) return [english + 1]
+  // Chinese, Japanese, Korean, Mongolian and Vietnamese count their months.
+  const digits = /^(?:Thg )?(\d{1,2})(?:g|[^\dA-Za-z]*)$/.exec(word)?.[1]
+  if (digits !== undefined) return [Number(digits)]
+  monthsByName ??= indexNames()
+  return [...(monthsByName.get(word.trim().toLowerCase().replaceAll('.', '')) ?? [])]
+}
+
+function indexNames(): Map<string, Set<number>> {
+  const index = new Map<string, Set<number>>()
+  for (const names of Object.values(monthNames))
+    for (const [at, name] of names.split(',').entries()) index.getOrInsert(name, new Set()).add(at + 1)
+  return index
+}

@@ -1,0 +1,195 @@
+import { type Phrase, say } from '@lvs/plugin'
+import { type Action, elsewhere, fix, look } from '#core/action.ts'
+import { hostAt } from '#core/phrase.ts'
+import { from, instanceName, ofInstance, sender } from './instance-line.ts'
+import { newConfiguration } from './reloads.ts'
+import { aboutInstance, aboutInterface } from './subjects.ts'
+import type { LogAction, TroubleKind } from './trouble-kind.ts'
+
+function listen(text: string): LogAction {
+  return ({ device }) => look(text, `tcpdump -nn -v -c 20 -i ${device} ip proto 112 or ip6 proto 112`)
+}
+
+export function compareFiles(text: string): Action {
+  return { ...look(text, 'check_keepalived_config --peer FILE'), isComparison: true }
+}
+
+/** keepalived reports only the first difference. Adverts of another cluster can differ before their VIPs are compared. */
+export function orOtherCluster(address: string | undefined): LogAction {
+  return address === undefined
+    ? listen('If both directors agree, find the other cluster with this virtual_router_id')
+    : listen(`If ${address} is not the other director, find out who uses this virtual_router_id`)
+}
+
+export function compareOrFind(address: string | undefined): LogAction[] {
+  return [compareFiles('Compare both directors'), orOtherCluster(address)]
+}
+
+export function findSender(address: string | undefined): LogAction[] {
+  return [listen(address === undefined ? 'Find the sender' : `Look at the packets of ${address}`)]
+}
+
+/** ` from 192.0.2.3`, if the line contains the sender. */
+export function fromSender(address: string | undefined): Phrase {
+  return address === undefined ? '' : say` from ${hostAt(address)}`
+}
+
+/** `VI_1 rejects adverts from 192.0.2.3`. Some lines contain neither the name of the instance nor the sender. */
+export function rejectsAdverts(name: string | undefined, address: string | undefined): Phrase {
+  return say`${name || 'a VRRP instance'} rejects adverts${fromSender(address)}`
+}
+
+/**
+ * keepalived loads its configuration, or accepts an advert of the same sender. A change of role ends nothing: an instance that
+ * rejects the adverts of the other director becomes MASTER, and one that rejects those of another cluster changes it often.
+ */
+const accepted = new RegExp(
+  `${newConfiguration.source}|^${instanceName} (?:Master r|R)eceived advert from ${sender} with `,
+)
+export const rejection = { state: 'critical', lasts: 'rejected', endedBy: accepted } as const
+
+const authentication: Readonly<Record<string, string>> = { '0': 'none', '1': 'PASS', '2': 'AH' }
+
+/** These troubles name the reason for which keepalived rejects a packet. */
+const preciseCauses = [
+  'vrid-taken',
+  'passwords-differ',
+  'authentication-differs',
+  'advert-int-differs',
+  'version-differs',
+  'advert-ttl',
+]
+
+/** A director rejects the adverts of another one, so both become MASTER. keepalived reports only the first difference. */
+export const rejectionTroubles: readonly TroubleKind[] = [
+  {
+    id: 'vrid-taken',
+    ...rejection,
+    patterns: [
+      ofInstance('ip address associated with VRID(?: \\d+)? not present in MASTER advert'),
+      ofInstance(String.raw`receiv\w+ an (?:unexpected|invalid) ip number count \d+, expected \d+`),
+      /^()(?:receive an invalid ip number count|ip address associated with VRID|one or more VIP associated with VRID)/,
+    ],
+    text: name =>
+      say`${rejectsAdverts(name, undefined)} with its VRID but other VIPs: another cluster uses this virtual_router_id, or virtual_ipaddress differs between the directors`,
+    hint: compareOrFind(undefined),
+  },
+  {
+    id: 'passwords-differ',
+    ...rejection,
+    patterns: [
+      ofInstance(String.raw`receiv\w+ an invalid passwd${from}`),
+      ofInstance('IPSEC-AH : invalid IPSEC HMAC-MD5 value'),
+      /^()receive an invalid passwd/,
+    ],
+    text: (name, address) => say`${rejectsAdverts(name, address)}: auth_pass differs`,
+    hint: (_, address) => [
+      elsewhere(fix('Use the same auth_pass on both directors, at most 8 characters')),
+      orOtherCluster(address),
+    ],
+  },
+  {
+    id: 'authentication-differs',
+    ...rejection,
+    patterns: [
+      ofInstance(String.raw`receiv\w+ a (\d+) auth${from}, expecting (\d+)`),
+      ofInstance(`(?:Received AH header but auth type not AH|No AH header but auth type is AH)()${from}`),
+      ofInstance(String.raw`Invalid auth type()${from}: \d+`),
+      /^()receive a (\d+) auth(), expecting (\d+)/,
+    ],
+    text: (name, received, address, expected) =>
+      received === undefined || expected === undefined
+        ? say`${rejectsAdverts(name, address)}: auth_type differs`
+        : say`${rejectsAdverts(name, address)}: auth_type ${authentication[received] ?? received}, expected ${authentication[expected] ?? expected}`,
+    hint: (_, __, address) => compareOrFind(address),
+  },
+  {
+    id: 'advert-int-differs',
+    ...rejection,
+    patterns: [
+      ofInstance(
+        String.raw`advertisement interval mismatch(?: with ${sender})? mine ?= ?(\d+)(?: sec)? (?:rcv'd|rcved) ?= ?(\d+)`,
+      ),
+    ],
+    text: (name, address, expected = '', received = '') =>
+      say`${rejectsAdverts(name, address)}: advert_int ${received}, expected ${expected}`,
+    hint: (_, address) => compareOrFind(address),
+  },
+  {
+    id: 'version-differs',
+    ...rejection,
+    patterns: [
+      ofInstance(String.raw`(?:wrong|invalid) (?:VRRP )?version${from}\. Received (\d+) and expect (\d+)`),
+      /^()invalid version()\. (\d+) and expect (\d+)/,
+    ],
+    text: (name, address, received = '', expected = '') =>
+      say`${rejectsAdverts(name, address)}: VRRP version ${received}, expected version ${expected}`,
+    hint: (_, address) => compareOrFind(address),
+  },
+  {
+    id: 'advert-ttl',
+    ...rejection,
+    patterns: [
+      ofInstance(String.raw`(?:invalid|wrong) (?:TTL|ttl)(?:/HL)?${from}\. Received (\d+) and expect (\d+)`),
+      /^()invalid ttl()\. (\d+) and expect (\d+)/,
+    ],
+    text: describeTtl,
+    hint: (_, address) => findSender(address),
+  },
+  {
+    id: 'advert-ttl',
+    ...rejection,
+    // The range is min_ttl and max_ttl of the unicast_peer.
+    patterns: [ofInstance(String.raw`TTL/HL (\d+)${from} not in range \[?(\d+)(?: -|,) (\d+)`)],
+    text: (name, received, address, least, most) =>
+      describeTtl(name, address, received, `${least} to ${most}`),
+    hint: (_, __, address) => findSender(address),
+  },
+  {
+    id: 'peer-unknown',
+    ...rejection,
+    patterns: [ofInstance(`unicast source address ${sender} not a unicast peer`)],
+    text: (name, address) => say`${rejectsAdverts(name, address)}: this address is missing from unicast_peer`,
+    hint: [fix('Add the unicast_src_ip of the other director to unicast_peer')],
+    subject: (name, address) => `${name} ${address}`,
+  },
+  {
+    id: 'cast-differs',
+    ...rejection,
+    patterns: [
+      ofInstance(String.raw`Expected (\w{2,5})icast packet but received (\w{2,5})icast packet${from}`),
+    ],
+    text: (name, expected = '', received = '', address) =>
+      say`${rejectsAdverts(name, address)}: ${received}icast, expected ${expected}icast`,
+    hint: [elsewhere(fix('Use unicast_peer on both directors or on neither'))],
+  },
+  {
+    id: 'advert-refused',
+    ...rejection,
+    state: 'warning',
+    patterns: [
+      /^bogus VRRP packet received on (\S{1,40})/,
+      ofInstance(
+        String.raw`((?:vrrp packet|Invalid packet type|ip_tot_len mismatch against received length|Invalid VRRPv\d checksum)${from}.{0,200})`,
+      ),
+      ofInstance(String.raw`(IPSEC-AH : sequence number \d+ already processed)`),
+      /^()(IPv[46] VRRP packet .{0,40}too short.{0,80}|IPSEC AH : invalid IPSEC SPI value)/,
+    ],
+    text: (one, what) =>
+      what === undefined
+        ? `keepalived rejects VRRP packets on ${one}`
+        : `${one === '' ? 'keepalived' : one} rejects VRRP packets: ${what}`,
+    hint: findSender(undefined),
+    // The name of an instance contains no blank.
+    subject: (one = '', what) => (what === undefined ? `interface ${one}` : one),
+    about: subject => {
+      const [, device] = subject.split(' ')
+      return device === undefined ? aboutInstance(subject) : aboutInterface(device)
+    },
+    explainedBy: Object.fromEntries(preciseCauses.map(id => [id, '*' as const])),
+  },
+]
+
+function describeTtl(name?: string, address?: string, received = '', expected = ''): Phrase {
+  return say`${rejectsAdverts(name, address)}: TTL ${received}, expected ${expected}. A router or firewall has probably changed it`
+}

@@ -1,0 +1,156 @@
+import { clean, shorten } from '@lvs/plugin/text'
+import type { Cause, LogLine } from './event.ts'
+import { instanceName, ofInstance, sender } from './instance-line.ts'
+
+/** Something that an instance tracks has failed. */
+export const failures = ['script', 'slow script', 'link', 'process', 'file', 'BFD', 'address'] as const
+
+export type SignKind =
+  | (typeof failures)[number]
+  | 'recovery'
+  | 'priority'
+  | 'start'
+  | 'stop'
+  | 'reload'
+  | 'crash'
+  | 'stall'
+  | 'group'
+  | 'higher advert'
+  | 'lower advert'
+
+/** A line that may come before a change of role. */
+export interface Sign {
+  readonly cause: Cause & { readonly kind: SignKind }
+  /** undefined if the line does not name an instance. */
+  readonly instance?: string
+  /** The priority before and after, or the seconds of a stall. */
+  readonly numbers: readonly number[]
+}
+
+type Groups = Readonly<Record<string, string | undefined>>
+type SignRow = readonly [SignKind, RegExp, (groups: Groups) => readonly [text: string, detail?: string]]
+
+const name = String.raw`(?<name>[^()\s]{1,200})`
+const line = (pattern: string): RegExp => new RegExp(`^${pattern}`)
+const script = String.raw`VRRP_Script\(${name}\)`
+/** The second form is that of keepalived 1.x. */
+const ofLink = '(?:Netlink reports|Kernel is reporting: interface)'
+const inFault = String.raw`entering FAULT state \(`
+
+const rows: readonly SignRow[] = [
+  ['slow script', line(`${script} timed[_ ]out`), ({ name }) => [`the tracked script ${name} timed out`]],
+  [
+    'script',
+    line(String.raw`${script} failed(?: \((?<how>[^()]{1,80})\))?`),
+    ({ name, how }) => [`the tracked script ${name} failed`, how],
+  ],
+  [
+    'script',
+    ofInstance(`entering FAULT state due to script ${name}`),
+    ({ name }) => [`the tracked script ${name} failed`],
+  ],
+  ['recovery', line(`${script} succeeded`), ({ name }) => [`the tracked script ${name} succeeded`]],
+  ['link', line(`${ofLink} ${name} (?:down|DOWN)`), ({ name }) => [`interface ${name} went down`]],
+  ['link', line(`Interface ${name} deleted`), ({ name }) => [`interface ${name} was deleted`]],
+  ['link', ofInstance(`${inFault}interface ${name} down`), ({ name }) => [`interface ${name} was down`]],
+  ['recovery', line(`${ofLink} ${name} (?:up|UP)`), ({ name }) => [`interface ${name} came up`]],
+  [
+    'process',
+    line(`(?:Quorum lost for |${instanceName} ${inFault})tracked process ${name}`),
+    ({ name }) => [`the tracked process ${name} was missing`],
+  ],
+  [
+    'recovery',
+    line(`Quorum gained for tracked process ${name}`),
+    ({ name }) => [`the tracked process ${name} was back`],
+  ],
+  [
+    'file',
+    ofInstance(`(?:${inFault})?tracked file ${name} (?:now FAULT state|has status)`),
+    ({ name }) => [`the tracked file ${name} reported a fault`],
+  ],
+  [
+    'recovery',
+    ofInstance(`tracked file ${name} leaving FAULT`),
+    ({ name }) => [`the tracked file ${name} ended its fault`],
+  ],
+  [
+    'BFD',
+    ofInstance(`Tracked BFD instance ${name} is DOWN`),
+    ({ name }) => [`the tracked BFD session ${name} went down`],
+  ],
+  [
+    'recovery',
+    ofInstance(`Tracked BFD instance ${name} is UP`),
+    ({ name }) => [`the tracked BFD session ${name} came up`],
+  ],
+  [
+    'address',
+    // A link that goes down also takes its link-local address along.
+    line(`(?:Netlink reflector reports IP|Deassigned address) (?!fe80:)${name} (?:removed|from)`),
+    ({ name }) => [`the address ${name} was removed`],
+  ],
+  [
+    'priority',
+    ofInstance(String.raw`Changing effective priority from (?<first>\d{1,3}) to (?<second>\d{1,3})`),
+    ({ first, second }) => [
+      `the priority ${Number(second) < Number(first) ? 'fell' : 'rose'}`,
+      `from ${first} to ${second}`,
+    ],
+  ],
+  [
+    'higher advert',
+    ofInstance(`Master received advert from ${sender} with higher priority (?<first>\\d{1,3})`),
+    ({ sender, first }) => [`${sender} sent a higher priority`, first],
+  ],
+  [
+    'higher advert',
+    ofInstance(`Master received advert from ${sender} with same priority`),
+    ({ sender }) => [`${sender} sent the same priority from a higher address`],
+  ],
+  [
+    'higher advert',
+    ofInstance(String.raw`Received (?:higher prio advert|advert with higher priority) ?(?<first>\d{1,3})?`),
+    ({ first }) => ['another director sent a higher priority', first],
+  ],
+  [
+    'lower advert',
+    ofInstance('forcing a new MASTER election'),
+    () => ['another director sent a lower priority'],
+  ],
+  [
+    'lower advert',
+    ofInstance(String.raw`received lower priority \((?<first>\d{1,3})\) advert from ${sender}`),
+    ({ sender, first }) => [`${sender} sent a lower priority`, first],
+  ],
+  [
+    'stall',
+    /^A thread timer expired (?<first>\d{1,10}\.\d{1,20}) seconds ago/,
+    ({ first }) => ['keepalived stalled', `its timer was ${Number(first).toFixed(1)} s late`],
+  ],
+  ['group', /^VRRP_Group\([^()]{1,200}\):? Syncing /, () => ['its sync group changed its role']],
+  ['start', /^Starting Keepalived v/, () => ['keepalived started']],
+  ['stop', /^Stopping$|^Stopp(?:ed|ing) Keepalived v/, () => ['keepalived was stopped']],
+  ['reload', /^Reloading \.\.\.$/, () => ['keepalived was reloaded']],
+  ['crash', /^VRRP child process\(\d+\) died/, () => ['the VRRP process of keepalived died']],
+]
+
+const startsWithInstance = line(instanceName)
+const tidy = (text: string): string => shorten(clean(text), 160)
+
+export function readSign({ source, child, text }: LogLine): Sign | undefined {
+  if (source !== 'keepalived' || child === 'checkers' || child === 'bfd') return undefined
+  for (const [kind, pattern, describe] of rows) {
+    const found = pattern.exec(text)
+    if (found === null) continue
+    const groups = found.groups ?? {}
+    const [words, detail] = describe(groups)
+    const named = groups.name ?? groups.sender
+    return {
+      cause: { kind, text: tidy(words), name: named && tidy(named), detail: detail && tidy(detail) },
+      instance: startsWithInstance.exec(text)?.[1],
+      numbers: [groups.first, groups.second].flatMap(each => (each === undefined ? [] : Number(each))),
+    }
+  }
+  return undefined
+}

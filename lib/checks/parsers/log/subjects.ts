@@ -1,0 +1,45 @@
+import { parseAddress } from '#core/address.ts'
+import type { About } from '#core/finding.ts'
+import { formatService, type Protocol } from '#core/service.ts'
+
+/** After the instance, a subject may contain the sender. */
+export function aboutInstance(subject: string): About {
+  return { instances: subject.split(' ').slice(0, 1) }
+}
+
+export function aboutInterface(subject: string): About {
+  return { interfaces: [subject] }
+}
+
+export function aboutTracker(subject: string): About {
+  return { trackers: [subject] }
+}
+
+export function aboutVip(subject: string): About {
+  const address = parseAddress(subject)
+  return address === undefined ? {} : { vips: [address.text] }
+}
+
+/** `192.0.2.10:tcp:80` and `[192.0.2.10]:tcp:80` come from keepalived, `TCP 192.0.2.10:80` from the kernel. */
+const spellings = [
+  /^\[?(?<address>[\da-f.:]+)\]?:(?<protocol>tcp|udp|sctp):(?<port>\d+)$/i,
+  /^(?<protocol>TCP|UDP|SCTP) \[?(?<address>[\da-f.:]+)\]?:(?<port>\d+)$/,
+]
+
+export function aboutService(subject: string): About {
+  const [, word, mark, inet6] = /^(Fwm|FWM) (\d+)( inet6)?$/.exec(subject) ?? []
+  if (mark !== undefined) {
+    // Only `Fwm` shows the family.
+    const families =
+      inet6 !== undefined ? ([6] as const) : word === 'Fwm' ? ([4] as const) : ([4, 6] as const)
+    return { services: families.map(family => formatService({ kind: 'fwmark', family, mark: Number(mark) })) }
+  }
+  const found = spellings.map(each => each.exec(subject)?.groups).find(each => each !== undefined)
+  const address = parseAddress(found?.address ?? '')
+  if (found === undefined || address === undefined) return {}
+  const protocol = found.protocol?.toUpperCase() as Protocol
+  const { family, text } = address
+  return {
+    services: [formatService({ kind: 'address', protocol, family, address: text, port: Number(found.port) })],
+  }
+}

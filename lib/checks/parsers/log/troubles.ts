@@ -1,0 +1,229 @@
+import { clean, quoteWord, shorten } from '@lvs/plugin/text'
+import { look } from '#core/action.ts'
+import type { About } from '#core/finding.ts'
+import { admitCommand } from '../foreign/admit.ts'
+import { admitOfKeepalived } from '../foreign/keepalived.ts'
+import { isHarmlessComplaint, type JudgedConfig, unseenConfig } from './complaints.ts'
+import { configTroubles } from './config-troubles.ts'
+import type { LogLine, Trouble } from './event.ts'
+import { followCourse, type Present } from './fault-duration.ts'
+import { faultTroubles } from './fault-troubles.ts'
+import {
+  addLine,
+  type Bundle,
+  describe,
+  findMaster,
+  isExplained,
+  refresh,
+  subjectOf,
+  type TroubleMatch,
+} from './group-lines.ts'
+import { hmacTroubles } from './hmac-troubles.ts'
+import { kernelTroubles } from './kernel-troubles.ts'
+import { processTroubles, readLog } from './process-troubles.ts'
+import { rejectionTroubles } from './rejection-troubles.ts'
+import { readSign } from './signs.ts'
+import { aboutInstance } from './subjects.ts'
+import { followTransitions } from './transitions.ts'
+import type { Configured, TroubleKind } from './trouble-kind.ts'
+import { vrrpTroubles } from './vrrp-troubles.ts'
+
+/** An error, according to its priority in the journal, that is in none of the tables. */
+const other: TroubleKind = {
+  id: 'other-error',
+  state: 'warning',
+  patterns: [/^(?<said>.{1,200})/],
+  text: what => `keepalived reports an error: ${what}`,
+  hint: [look('Read the log', readLog)],
+  subject: (what = '') => what.replace(/\d+/g, ''),
+}
+
+export const troubleKinds: readonly TroubleKind[] = [
+  ...[...hmacTroubles, ...rejectionTroubles, ...vrrpTroubles].map(kind => ({
+    about: aboutInstance,
+    ...kind,
+  })),
+  ...configTroubles,
+  ...processTroubles,
+  ...faultTroubles,
+  ...kernelTroubles,
+]
+
+/** What the log names of a trouble. */
+export function aboutTrouble({ id, subject }: Pick<Trouble, 'id' | 'subject'>): About {
+  return subject === undefined ? {} : (troubleKinds.find(kind => kind.id === id)?.about?.(subject) ?? {})
+}
+
+const kindsOf: Readonly<Record<LogLine['source'], readonly TroubleKind[]>> = {
+  keepalived: troubleKinds.filter(({ source }) => (source ?? 'keepalived') === 'keepalived'),
+  systemd: troubleKinds.filter(({ source }) => source === 'systemd'),
+  kernel: troubleKinds.filter(({ source }) => source === 'kernel'),
+  logger: [],
+}
+
+/** Many kinds have the same ending, so each is tried once. */
+const endings = [...new Set(troubleKinds.flatMap(({ endedBy }) => endedBy ?? []))]
+
+/** Frequent lines that are never a trouble. This saves time. */
+const harmless =
+  /^(?:Starting (?:Keepalived v|\w{1,20} child process)|Running on Linux |Command line: |Configuration file \S{1,4096}$|NOTICE: setting config option max_auto|Startup complete|VRRP_Script\([^()\s]{1,200}\) succeeded|Sending |TCP connection to|MD5 digest success|HTTP status code success|Remote Web server|Activating |Assigned address|Registering |Misc check for|(?:VRRP_Instance)?\([^()\s]{1,200}\) (?:Entering|Sending|setting|removing|sent|Receive advertisement|received lower priority))/
+
+/** emerg, alert, crit and err of syslog(3). */
+const errorPriority = 3
+const mostBundles = 200
+const mostTexts = 1_000
+const lookAhead = 20
+
+/**
+ * The troubles in a log, critical ones first. A start, stop, reload or failover is not a trouble.
+ * @param recent events only count if their lines are among these
+ */
+export function findTroubles(
+  lines: readonly LogLine[],
+  present: Present = { now: lines.at(-1)?.time ?? 0 },
+  recent: ReadonlySet<LogLine> = new Set(lines),
+): readonly Trouble[] {
+  const bundles = new Map<string, Bundle>()
+  const find = rememberMatches(present.config)
+  for (const [at, line] of lines.entries()) {
+    removeEnded(bundles, line)
+    refresh(bundles, line)
+    const match = find(line)
+    if (match === undefined || (match.kind.lasts === undefined && !recent.has(line))) continue
+    if (!isConfirmed(match.kind, lines, at)) continue
+    const key = `${match.kind.id} ${subjectOf(match)}`
+    const known = bundles.get(key)
+    if (known !== undefined || bundles.size < mostBundles) bundles.set(key, addLine(known, match, line))
+  }
+  const all = [...bundles.values()]
+  const courseOf = followCourse(lines, present)
+  const reported = all.flatMap(bundle => {
+    if (bundle.count < (bundle.kind.atLeast ?? 1) || isExplained(bundle, all)) return []
+    const course = courseOf(bundle)
+    if (course === 'over') return []
+    // Only one of the two messages about other VIPs contains the sender.
+    const sender = bundle.kind.id === 'other-vips' ? findMaster(lines, bundle) : undefined
+    const trouble = describe({ ...bundle, sender: bundle.sender ?? sender }, findConfigured(bundle, present))
+    return [course === 'unsure' ? { ...trouble, unsure: true as const } : trouble]
+  })
+  const rank = ({ state }: Trouble) => (state === 'critical' ? 0 : 1)
+  return reported.toSorted((one, another) => rank(one) - rank(another))
+}
+
+/** Some lines do not name their instance. Then the interface is known if all instances use the same. */
+function findConfigured({ subject }: Bundle, { interfaces, vips, schedulers = [] }: Present): Configured {
+  const [instance = ''] = subject.split(' ')
+  const [first, ...others] = new Set(interfaces?.values())
+  return {
+    device: quoteWord(interfaces?.get(instance) ?? (others.length === 0 ? first : undefined) ?? 'any'),
+    vip: vips?.get(instance),
+    modules: [...new Set(schedulers)].map(each => quoteWord(`ip_vs_${each}`)),
+  }
+}
+
+/** A trouble that is logged again within so many milliseconds has not ended. */
+const sameOutbreak = 60_000
+
+/** When each trouble began, even if it is over now. */
+export function listOutbreaks(lines: readonly LogLine[]): readonly Trouble[] {
+  const open = new Map<string, Bundle>()
+  const found: Trouble[] = []
+  const find = rememberMatches(unseenConfig)
+  for (const [at, line] of lines.entries()) {
+    removeEnded(open, line)
+    const match = find(line)
+    // Only the configuration shows whether a script was dropped.
+    if (match === undefined || match.kind.id === 'script-dropped' || !isConfirmed(match.kind, lines, at))
+      continue
+    const key = `${match.kind.id} ${subjectOf(match)}`
+    const known = open.get(key)
+    const lasts = known !== undefined && (line.time ?? 0) - (known.time ?? 0) <= sameOutbreak
+    const bundle = addLine(lasts ? known : undefined, match, line)
+    if (known === undefined && open.size >= mostBundles) open.clear()
+    open.set(key, bundle)
+    const needed = match.kind.atLeast ?? 1
+    if (bundle.count === needed && !(lasts && known.count === needed)) found.push(describe(bundle))
+  }
+  return found
+}
+
+/** Some lines are repeated thousands of times. */
+function rememberMatches(config: JudgedConfig | undefined): (line: LogLine) => TroubleMatch | undefined {
+  const found = new Map<string, TroubleMatch | undefined>()
+  return line => {
+    const key = `${line.source} ${line.child} ${line.priority} ${line.text}`
+    const match = found.has(key) ? found.get(key) : findKind(line)
+    if (found.size < mostTexts) found.set(key, match)
+    return match?.kind.isComplaint && config && isHarmlessComplaint(line, config) ? undefined : match
+  }
+}
+
+/** Whether the line is harmless, or a trouble that the check reports. */
+export function isKnownLine(line: LogLine): boolean {
+  return harmless.test(line.text) || findKind(line) !== undefined
+}
+
+/** A line of keepalived as it may be stored. It shows the same role, tracker or trouble again. */
+export function admitLine(line: LogLine): string {
+  const match: TroubleMatch | undefined = findKind(line)
+  if (match !== undefined) return match.admitted ?? line.text
+  const { text } = line
+  const isFixed =
+    readSign(line) ?? followTransitions()(line) ?? [harmless, ...endings].find(each => each.test(text))
+  return isFixed ? text : admitOfKeepalived(text)
+}
+
+function findKind(line: LogLine): TroubleMatch | undefined {
+  if (line.source === 'keepalived' && harmless.test(line.text)) return undefined
+  const isError =
+    line.source === 'keepalived' && line.priority !== undefined && line.priority <= errorPriority
+  for (const kind of isError ? [...kindsOf[line.source], other] : kindsOf[line.source]) {
+    if (kind.child !== undefined && kind.child !== (line.child ?? 'vrrp')) continue
+    for (const pattern of kind.patterns) {
+      const found = pattern.exec(line.text)
+      if (found === null) continue
+      const { said, command, sender } = found.groups ?? {}
+      const raw: string | undefined = said ?? command
+      if (raw === undefined) return { kind, groups: found.slice(1).map(tidy), sender }
+      const shown: string = said === undefined ? admitCommand(raw) : admitOfKeepalived(raw)
+      const groups = found.slice(1).map(each => tidy(each === raw ? shown : each))
+      const whole: string = said === undefined ? line.text : found[0]
+      return { kind, groups, sender, admitted: whole.replace(raw, () => shown) }
+    }
+  }
+  return undefined
+}
+
+/** Makes a group safe and short enough for the output. */
+function tidy(group: string | undefined): string | undefined {
+  return group && shorten(clean(group), 160)
+}
+
+function removeEnded(bundles: Map<string, Bundle>, { source, text }: LogLine): void {
+  if (bundles.size === 0) return
+  for (const ending of endings) {
+    const found = ending.exec(text)
+    if (found === null) continue
+    const ended = tidy(found[1])
+    const from = found.groups?.sender
+    for (const [key, bundle] of bundles) {
+      const { kind, subject, sender } = bundle
+      if (kind.endedBy !== ending || (source !== 'keepalived' && source !== kind.source)) continue
+      const isMeant = ended === undefined || subject === ended || subject.startsWith(`${ended} `)
+      if (!isMeant) continue
+      if (from === undefined || from === sender) bundles.delete(key)
+      else if (sender === undefined) bundles.set(key, { ...bundle, eased: true })
+    }
+  }
+}
+
+function isConfirmed({ confirmedBy }: TroubleKind, lines: readonly LogLine[], at: number): boolean {
+  if (confirmedBy === undefined) return true
+  const { time = 0, source, pid } = lines[at] ?? {}
+  const near = lines
+    .slice(Math.max(0, at - lookAhead), at + 1 + lookAhead)
+    .filter(line => line.source === source && Math.abs((line.time ?? time) - time) <= 2000)
+  const own = near.slice(near.indexOf(lines[at] as LogLine) + 1)
+  const isAlone = !near.some(line => line.child === 'vrrp' && line.pid !== pid)
+  return isAlone && own.some(({ text }) => confirmedBy.test(text))
+}

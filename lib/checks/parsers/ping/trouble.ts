@@ -1,0 +1,90 @@
+import { quoteWord } from '@lvs/plugin/text'
+import { elsewhere, fix, type Hint, look, orElse, runCommand } from '#core/action.ts'
+/** Explains why the system's ping failed, from its standard error. Pure. */
+
+export interface PingTrouble {
+  /** All kinds mean that this host could not ask. `unreachable`: it has no route. */
+  readonly kind: 'unresolved' | 'denied' | 'unreachable' | 'malformed'
+  /** What happened, without the subject. */
+  readonly text: string
+  /** The command that shows or fixes it. */
+  readonly hint: Hint
+}
+
+interface Pattern {
+  readonly shape: RegExp
+  explain(found: RegExpExecArray, target: string): PingTrouble
+}
+
+const readLimit = 2_000
+
+/** The order matters: `socket: Operation not permitted` is about this user, `sendmsg: …` about the packet filter. */
+const patterns: readonly Pattern[] = [
+  {
+    shape:
+      /Name or service not known|Temporary failure in name resolution|Non-recoverable failure in name resolution|No address associated with hostname|Address family for hostname not supported|unknown host|bad address/,
+    explain: ([words = ''], target) => ({
+      kind: 'unresolved',
+      text: `the name has no address (${words})`,
+      hint: [look('Check the name', `getent hosts ${quoteWord(target)}`)],
+    }),
+  },
+  {
+    shape:
+      /missing cap_net_raw|socket: Operation not permitted|socket: Permission denied|are you root\?|Lacking privilege/,
+    explain: () => ({
+      kind: 'denied',
+      text: 'this user is not allowed to send pings',
+      hint: [
+        fix('Give this user access', 'setcap cap_net_raw+ep $(command -v ping)'),
+        orElse(runCommand("sysctl -w net.ipv4.ping_group_range='0 2147483647'")),
+      ],
+    }),
+  },
+  {
+    shape: /minimal interval (?:allowed )?for user (?:is|must be >=) (\d{1,9}) ?ms/,
+    explain: ([, ms = '']) => ({
+      kind: 'denied',
+      text: `this user must wait at least ${ms} ms between two packets`,
+      hint: [fix(`Use -i ${Number(ms) / 1000}`)],
+    }),
+  },
+  {
+    shape:
+      /Do you want to ping broadcast|(?:connect|sendto|sendmsg): (?:Operation not permitted|Permission denied)/,
+    explain: (_, target) => ({
+      kind: 'denied',
+      text: 'this host does not send the packets (broadcast address, packet filter or prohibit route)',
+      hint: [elsewhere(look('Run on this host', `ip route get ${quoteWord(target)}; nft list ruleset`))],
+    }),
+  },
+  {
+    // For a blackhole route the kernel reports "Invalid argument". "sendmsg: No route to host" only repeats an ICMP error.
+    shape:
+      /(?:connect|sendto|sendmsg(?!: No route)): (Network is unreachable|No route to host|Network is down|Invalid argument)/,
+    explain: ([, words = ''], target) => ({
+      kind: 'unreachable',
+      text: `this host has no route to the target (${words})`,
+      hint: [look('Check the route', `ip route get ${quoteWord(target)}`)],
+    }),
+  },
+  {
+    shape:
+      /Cannot assign requested address|can't set multicast source interface|unknown iface|SO_BINDTODEVICE.{0,30}: No such device/,
+    explain: () => ({
+      kind: 'malformed',
+      text: 'the source address does not belong to this host',
+      hint: [look('Check the addresses of this host', 'ip -brief address')],
+    }),
+  },
+]
+
+/** The meaning of the standard error, or undefined if it contains no known message. */
+export function explainPingError(stderr: string, target: string): PingTrouble | undefined {
+  const text = stderr.slice(0, readLimit)
+  for (const { shape, explain } of patterns) {
+    const found = shape.exec(text)
+    if (found !== null) return explain(found, target)
+  }
+  return undefined
+}

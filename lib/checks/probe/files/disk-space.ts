@@ -1,0 +1,27 @@
+import { statfsSync } from 'node:fs'
+import { quote } from '@lvs/plugin/text'
+import { type Outcome, success } from '../outcome.ts'
+import { explainSystemError } from '../system-error.ts'
+import { reach } from './process-root.ts'
+
+/** The free space of a file system, in bytes. */
+export interface Space {
+  readonly total: number
+  /** For root. */
+  readonly free: number
+  /** For other users: ext4 reserves some space for root. */
+  readonly available: number
+  /** Both are 0 if it has no such limit. */
+  readonly inodes?: { readonly total: number; readonly free: number }
+}
+
+/** Describes the file system of a file or folder. */
+export function describeSpace(path: string): Outcome<Space> {
+  try {
+    const { blocks, bfree, bavail, bsize, files, ffree } = statfsSync(reach(path))
+    const inodes = { total: files, free: ffree }
+    return success({ total: blocks * bsize, free: bfree * bsize, available: bavail * bsize, inodes })
+  } catch (error) {
+    return explainSystemError(`cannot find out how much space ${quote(path)} has`, error)
+  }
+}

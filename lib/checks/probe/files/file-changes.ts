@@ -1,0 +1,38 @@
+import { type Stats, statSync } from 'node:fs'
+import { codeOf } from '@lvs/plugin/text'
+import { reach } from './process-root.ts'
+
+/** Some file systems count whole seconds, so a second change within this time may leave no trace. */
+const settledMs = 2_000
+
+/** Remembers the state of files, to find out later whether they have changed. */
+export class Stamps {
+  /** False if a file had just changed. */
+  areOld = true
+  #stamps = new Map<string, string>()
+
+  /** Call it before the file is read. */
+  stat(path: string): Stats | Error {
+    const about = statOf(path)
+    if (!this.#stamps.has(path)) this.#stamps.set(path, stampOf(about))
+    if (!(about instanceof Error) && Date.now() - about.ctimeMs < settledMs) this.areOld = false
+    return about
+  }
+
+  areUnchanged(): boolean {
+    return this.#stamps.entries().every(([path, stamp]) => stampOf(statOf(path)) === stamp)
+  }
+}
+
+export function statOf(path: string): Stats | Error {
+  try {
+    return statSync(reach(path))
+  } catch (error) {
+    return error instanceof Error ? error : new Error(String(error))
+  }
+}
+
+function stampOf(about: Stats | Error): string {
+  if (about instanceof Error) return codeOf(about)
+  return [about.dev, about.ino, about.size, about.mode, about.mtimeMs, about.ctimeMs].join(' ')
+}

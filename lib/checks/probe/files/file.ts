@@ -1,0 +1,92 @@
+import { closeSync, constants, fstatSync, openSync, readSync, type Stats } from 'node:fs'
+import { formatSize, quote, quoteWord } from '@lvs/plugin/text'
+import { fix, type Hint, look } from '#core/action.ts'
+import { failure, type Outcome, success } from '../outcome.ts'
+import { explainSystemError } from '../system-error.ts'
+import { describeThisHost } from '../this-host.ts'
+import { refuseClosedFile } from './closed-files.ts'
+import { grantAccess } from './grant-access.ts'
+import { reach } from './process-root.ts'
+
+/**
+ * The bytes of a regular file.
+ * @param limit a longer file is a failure of kind `malformed`: a file is read completely or not at all
+ * @param piece bytes per read; the content of some files in /proc depends on it
+ */
+export function readFile(path: string, limit: number, piece = Number.POSITIVE_INFINITY): Outcome<Buffer> {
+  return withFile(path, (descriptor, about) => readOpenFile(path, descriptor, about, limit, piece))
+}
+
+/** The same for a file that withFile() has opened. */
+export function readOpenFile(
+  path: string,
+  descriptor: number,
+  { size }: Stats,
+  limit: number,
+  piece = Number.POSITIVE_INFINITY,
+): Outcome<Buffer> {
+  const bytes = size > limit ? undefined : readUpTo(descriptor, limit + 1, piece)
+  return bytes === undefined || bytes.length > limit ? tooLong(path, limit) : success(bytes)
+}
+
+/** The first bytes of a regular file. Unlike the size, this also limits files in /proc, which have no size. */
+export function readFileStart(path: string, bytes: number): Outcome<Buffer> {
+  return withFile(path, descriptor => success(readUpTo(descriptor, bytes, bytes)))
+}
+
+/** Opens a regular file, without blocking: a FIFO or a device cannot hang the check. */
+export function withFile<T>(
+  path: string,
+  read: (descriptor: number, about: Stats) => Outcome<T>,
+): Outcome<T> {
+  let descriptor: number | undefined
+  try {
+    descriptor = openSync(reach(path), constants.O_RDONLY | constants.O_NONBLOCK | constants.O_NOCTTY)
+    const about = fstatSync(descriptor)
+    if (!about.isFile()) return failure('malformed', `${quote(path)} is not a regular file`)
+    return refuseClosedFile(path, descriptor, about) ?? read(descriptor, about)
+  } catch (error) {
+    const failed = explainSystemError(`cannot read ${quote(path)}`, error, () => hintFor(path))
+    return path.startsWith('~/')
+      ? { ...failed, hint: [fix('Write the full path: no shell has replaced the ~')] }
+      : failed
+  } finally {
+    if (descriptor !== undefined) closeSync(descriptor)
+  }
+}
+
+/** A check reads hundreds of small files. A large buffer for each would start the garbage collector. */
+const scratch = Buffer.allocUnsafe(65_536)
+
+/** Reads to the end, not up to the size: files in /proc have the size 0. */
+function readUpTo(descriptor: number, most: number, piece: number): Buffer {
+  let buffer = scratch
+  let size = 0
+  while (size < most) {
+    if (size === buffer.length) buffer = Buffer.concat([buffer], Math.min(most, 2 * size))
+    const length = readSync(
+      descriptor,
+      buffer,
+      size,
+      Math.min(piece, buffer.length - size, most - size),
+      null,
+    )
+    if (length === 0) break
+    size += length
+  }
+  return buffer === scratch ? Buffer.copyBytesFrom(scratch, 0, size) : buffer.subarray(0, size)
+}
+
+function tooLong(path: string, limit: number): Outcome<never> {
+  return failure('malformed', `${quote(path)} is longer than the limit of ${formatSize(limit)}`)
+}
+
+/** Files of the kernel have no access list. */
+function hintFor(path: string): Hint {
+  const word = quoteWord(path)
+  if (/^\/(?:proc|sys)\//.test(path)) return [look('Check who may read it', `ls -l ${word}`)]
+  return [
+    fix('Give the user of the check access', grantAccess(describeThisHost().user, 'r', path)),
+    look('If that is not enough, check the folders', `namei -l ${word}`),
+  ]
+}

@@ -1,0 +1,58 @@
+import { type Dir, opendirSync, realpathSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { codeOf, quote, quoteWord } from '@lvs/plugin/text'
+import { look } from '#core/action.ts'
+import { failure, type Outcome, success } from '../outcome.ts'
+import { explainSystemError } from '../system-error.ts'
+import { reach } from './process-root.ts'
+
+/** The sorted names in a folder. More than `limit` names are a failure: a folder is read completely or not at all. */
+export function listFolder(path: string, limit: number): Outcome<readonly string[]> {
+  const names: string[] = []
+  try {
+    using folder = opendirSync(reach(path), { bufferSize: 1 })
+    for (let name = readName(folder); name !== undefined; name = readName(folder)) {
+      if (names.length === limit)
+        return failure(
+          'malformed',
+          `the folder ${quote(path)} contains more than the limit of ${limit} names`,
+        )
+      names.push(name)
+    }
+    return success(names.toSorted())
+  } catch (error) {
+    const hint = [look('Check the permissions', `ls -ld ${quoteWord(path)}`)]
+    return explainSystemError(`cannot read the folder ${quote(path)}`, error, () => hint)
+  }
+}
+
+/**
+ * If the kernel gives no type for a name, as for a process that is ending, Node.js asks lstat(). If that fails, it throws
+ * and drops the rest of its buffer. So the buffer has only one name.
+ */
+function readName(folder: Dir): string | undefined {
+  for (;;) {
+    try {
+      return folder.readSync()?.name
+    } catch (error) {
+      const isGone =
+        (error as NodeJS.ErrnoException).syscall === 'lstat' && /^(?:ENOENT|ESRCH)$/.test(codeOf(error))
+      if (!isGone) throw error
+    }
+  }
+}
+
+/** All folders above a file, from `/` down. */
+export function listParents(absolute: string): string[] {
+  const parent = dirname(absolute)
+  return parent === absolute ? [] : [...listParents(parent), parent]
+}
+
+/** The path without symbolic links, or the given one if it cannot be followed. */
+export function findRealPath(path: string): string {
+  try {
+    return realpathSync(path)
+  } catch {
+    return path
+  }
+}

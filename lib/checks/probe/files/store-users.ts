@@ -1,0 +1,77 @@
+import { readdirSync, statSync } from 'node:fs'
+import { readerStore } from '#core/door.ts'
+import { unique } from '#core/lists.ts'
+import { attempt, readSystemFile } from '../attempt.ts'
+import {
+  findCommonFolder,
+  findOwnId,
+  listPlaces,
+  listStored,
+  type Place,
+  readStored,
+  type Store,
+} from './store.ts'
+import { makeReadOnly } from './stored-file.ts'
+
+const monitoringUsers: readonly string[] = ['nagios', 'icinga', 'naemon']
+
+/** The users of the monitoring systems on this host. The unit of `serve` gives the common folder to its user, whatever its name is. */
+export function listMonitoringIds(): number[] {
+  const users: string = readSystemFile('/etc/passwd') ?? ''
+  const ids: number[] = monitoringUsers.map(name =>
+    Number(new RegExp(`^${name}:[^:]*:(\\d+):`, 'm').exec(users)?.[1]),
+  )
+  return unique([...ids, attempt(() => statSync(findCommonFolder()).uid) ?? 0]).filter(id => id > 0)
+}
+
+/**
+ * The group that may read what this user remembers: that of the monitoring system. Its packages may have made the user
+ * nagios too, so that one comes last. undefined for an ordinary user, whose group may contain everybody.
+ */
+export function findReadingGroup(): number | undefined {
+  const users: string = readSystemFile('/etc/passwd') ?? ''
+  const [own, ids] = [findOwnId(), listMonitoringIds()]
+  const owner: number | undefined = attempt(() => statSync(findCommonFolder()).uid)
+  const id: number | undefined =
+    ids.find(each => each === (own || owner)) ?? (own === 0 ? ids.at(-1) : undefined)
+  const [, group] = new RegExp(`^[^:\\n]+:[^:\\n]*:${id}:(\\d+):`, 'm').exec(users) ?? []
+  return group === undefined ? undefined : Number(group)
+}
+
+/** The folders of another user. A unit with PrivateTmp has a /var/tmp of its own, inside the real one. */
+function listForeignPlaces(owner: number): Place[] {
+  const names: string[] = process.env.LVS_CHECKS_CACHE ? [] : (attempt(() => readdirSync('/var/tmp')) ?? [])
+  const hidden: Place[] = names
+    .filter(name => /^systemd-private-\w+-(?:nagios|icinga|naemon|lvs-checks)/.test(name))
+    .map(name => ({ folder: `/var/tmp/${name}/tmp/lvs-checks-${owner}`, owner }))
+  return [...listPlaces(owner), ...hidden]
+}
+
+/** Each unit for the metrics runs as root, with a folder of its own. */
+function listPlacesOfMetrics(): Place[][] {
+  const names: string[] = process.env.LVS_CHECKS_CACHE ? [] : (attempt(() => readdirSync('/var/cache')) ?? [])
+  return names
+    .filter(name => name.startsWith('lvs-metrics-'))
+    .map(name => [{ folder: `/var/cache/${name}/user-0`, owner: 0 }])
+}
+
+function listPlacesOfDoor(): Place[][] {
+  const owner: number | undefined = process.env.LVS_CHECKS_CACHE
+    ? undefined
+    : attempt(() => statSync(readerStore).uid)
+  return owner === undefined ? [] : [[{ folder: `${readerStore}/user-${owner}`, owner }]]
+}
+
+/** One for each other user of a monitoring system, for each unit for the metrics, and for the door. They are empty for all but root. */
+export function listStoresOfMonitoring(): Store[] {
+  return listMonitoringIds()
+    .filter(id => id !== findOwnId())
+    .map(listForeignPlaces)
+    .concat(listPlacesOfMetrics(), listPlacesOfDoor())
+    .map(places =>
+      makeReadOnly({
+        read: async (name, limit) => readStored(name, limit, places),
+        list: async prefix => listStored(prefix, places),
+      }),
+    )
+}

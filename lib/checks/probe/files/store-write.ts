@@ -1,0 +1,230 @@
+import {
+  chmodSync,
+  closeSync,
+  constants,
+  existsSync,
+  fchmodSync,
+  fchownSync,
+  fstatSync,
+  fsyncSync,
+  lstatSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  renameSync,
+  statSync,
+  unlinkSync,
+  writeFileSync,
+} from 'node:fs'
+import { codeOf, quote, quoteWord } from '@lvs/plugin/text'
+import { fix, type Hint, look } from '#core/action.ts'
+import { attempt } from '../attempt.ts'
+import { type Failure, failure, type Outcome, success } from '../outcome.ts'
+import { explainSystemError } from '../system-error.ts'
+import {
+  enter,
+  findCommonFolder,
+  findFiles,
+  findOwnId,
+  isValidName,
+  listPlaces,
+  outsideFolder,
+  type Place,
+  systemFolder,
+} from './store.ts'
+import { listMonitoringIds } from './store-users.ts'
+
+export interface Manner {
+  /** It may read the file too. */
+  readonly group?: number | undefined
+  /** The file must survive a power loss. That is slow on a busy disk. */
+  readonly isDurable?: boolean
+}
+
+interface Refusal {
+  readonly place: Place
+  readonly error: unknown
+}
+
+/** The group of a description may read it. Nobody else can list the folder. */
+const folderMode = 0o711
+/** Milliseconds after which no run still writes a draft. */
+const draftLife = 600_000
+
+/** Writes to the first folder that works. */
+export function writeStored(
+  name: string,
+  text: string,
+  manner: Manner = {},
+  places: readonly Place[] = listPlaces(),
+): Outcome<string> {
+  if (!isValidName(name)) return failure('malformed', `${quote(name)} is not a valid name of a file`)
+  if (findCommonFolder() === '/dev/null') return failure('missing', 'LVS_CHECKS_CACHE switches the store off')
+  attempt(prepareCommonFolder)
+  const refusals: Refusal[] = []
+  for (const place of places) {
+    try {
+      if (!place.isCommon) makeFolder(place)
+      enter(place, path => {
+        attempt(() => removeDrafts(path))
+        replaceFile(path, name, text, manner)
+      })
+    } catch (error) {
+      refusals.push({ place, error })
+      continue
+    }
+    // An older copy would come back if this one gets lost.
+    removeStored(
+      name,
+      places.filter(each => each !== place && !each.isCommon),
+    )
+    return success(`${place.folder}/${name}`)
+  }
+  return explainRefusals(refusals.filter(({ place }) => !place.isCommon))
+}
+
+export function writeOutside(name: string, text: string): Outcome<string> {
+  const path: string = `${outsideFolder}/${name}`
+  try {
+    replaceFile(outsideFolder, name, text, {})
+    return success(path)
+  } catch (error) {
+    return failure('denied', `cannot write to ${explainSystemError(path, error).text}`)
+  }
+}
+
+export function removeStored(name: string, places: readonly Place[]): Failure | undefined {
+  if (!isValidName(name)) return undefined
+  let refusal: Failure | undefined
+  for (const place of places) {
+    try {
+      enter(place, path => unlinkSync(`${path}/${name}`))
+    } catch (error) {
+      if (findFiles([place], name).length > 0) refusal ??= explainRefusals([{ place, error }])
+    }
+  }
+  return refusal
+}
+
+/** root makes the folders of the monitoring systems, so that nobody else needs the right to write here. */
+function prepareCommonFolder(): void {
+  const folder: string = findCommonFolder()
+  if (mkdirSync(folder, { recursive: true, mode: 0o755 }) !== undefined) chmodSync(folder, 0o755)
+  if (folder !== systemFolder || findOwnId() !== 0) return
+  // 0.10.0 has shared the folder with a group. With the sticky bit, its members cannot remove the files of others.
+  const { mode } = statSync(folder)
+  if ((mode & 0o022) !== 0 && (mode & 0o1000) === 0) chmodSync(folder, (mode & 0o7777) | 0o1000)
+  for (const [place] of listMonitoringIds().map(id => listPlaces(id)))
+    if (place) attempt(() => makeFolder(place))
+}
+
+function makeFolder({ folder, owner }: Place): void {
+  try {
+    mkdirSync(folder, 0o700)
+  } catch (error) {
+    if (codeOf(error) === 'EEXIST') return
+    throw error
+  }
+  const descriptor: number = openSync(
+    folder,
+    constants.O_RDONLY | constants.O_DIRECTORY | constants.O_NOFOLLOW,
+  )
+  try {
+    if (fstatSync(descriptor).uid !== findOwnId()) return
+    if (!folder.startsWith('/var/tmp/lvs-checks-')) fchmodSync(descriptor, folderMode)
+    if (owner !== findOwnId()) fchownSync(descriptor, owner, -1)
+  } finally {
+    closeSync(descriptor)
+  }
+}
+
+function replaceFile(folder: string, name: string, text: string, { group, isDurable }: Manner): void {
+  const draft = `${folder}/.draft-${Math.random().toString(36).slice(2)}`
+  const descriptor: number = openSync(draft, 'wx', 0o600)
+  try {
+    try {
+      setReaders(descriptor, group)
+      writeFileSync(descriptor, text)
+      if (isDurable) fsyncSync(descriptor)
+    } finally {
+      closeSync(descriptor)
+    }
+    renameSync(draft, `${folder}/${name}`)
+  } catch (error) {
+    attempt(() => unlinkSync(draft))
+    throw error
+  }
+}
+
+function setReaders(descriptor: number, group: number | undefined): void {
+  fchmodSync(descriptor, 0o600)
+  if (group === undefined) return
+  attempt(() => {
+    fchownSync(descriptor, -1, group)
+    fchmodSync(descriptor, 0o640)
+  })
+}
+
+/** Versions before 0.12.0 have let every user read some files. */
+export function closeOlderFiles(places: readonly Place[], group: number | undefined): void {
+  const close = (file: string): void => {
+    const descriptor: number = openSync(
+      file,
+      constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK,
+    )
+    try {
+      const about = fstatSync(descriptor)
+      if (about.isFile() && about.uid === findOwnId() && about.nlink === 1 && (about.mode & 0o026) === 0o004)
+        setReaders(descriptor, group)
+    } finally {
+      closeSync(descriptor)
+    }
+  }
+  for (const place of places)
+    attempt(() =>
+      enter(place, path => {
+        for (const name of readdirSync(path)) attempt(() => close(`${path}/${name}`))
+      }),
+    )
+}
+
+/** A killed run or a power loss leaves them. */
+function removeDrafts(folder: string): void {
+  for (const name of readdirSync(folder).filter(each => each.startsWith('.draft-')))
+    attempt(() => {
+      if (Math.abs(Date.now() - lstatSync(`${folder}/${name}`).mtimeMs) > draftLife)
+        unlinkSync(`${folder}/${name}`)
+    })
+}
+
+/** Names the reason of each folder, and a fix for the first one. */
+function explainRefusals(refusals: readonly Refusal[]): Failure {
+  const reasons: string[] = refusals.map(({ place: { folder }, error }) =>
+    codeOf(error) === 'ETAKEN'
+      ? `${folder}: another user controls it`
+      : explainSystemError(folder, error).text.replace(/no such file$/, 'no such folder'),
+  )
+  const [best] = refusals
+  return failure('denied', `cannot write to ${reasons.join('; ')}`, best && advise(best))
+}
+
+function advise({ place: { folder, owner }, error }: Refusal): Hint {
+  const [own, common] = [quoteWord(folder), quoteWord(findCommonFolder())]
+  const code: string = codeOf(error)
+  if (['ENOSPC', 'EDQUOT', 'EFBIG'].includes(code))
+    return [fix('Free some space on this file system', `df -h ${common}; df -i ${common}`)]
+  if (code === 'EROFS' || code === 'EIO')
+    return [
+      look('Check the file system', `findmnt -T ${common}`),
+      fix(`If a unit of systemd runs the check, add ReadWritePaths=${common} to it`),
+    ]
+  if (code === 'ENOTDIR' && process.env.LVS_CHECKS_CACHE) return [fix('Set LVS_CHECKS_CACHE to a folder')]
+  const steps: string[] = [
+    ...(existsSync(findCommonFolder()) && !existsSync(`${findCommonFolder()}/.`)
+      ? [`chmod a+x ${common}`]
+      : []),
+    ...(code === 'ETAKEN' ? [`rm -rf ${own}`] : []),
+    `install -d -m 711 -o ${owner} ${own}`,
+  ]
+  return [fix('Run as root', steps.join(' && '))]
+}

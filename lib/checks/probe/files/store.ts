@@ -1,0 +1,205 @@
+/**
+ * What the checks keep for later runs. Each user has folders of its own, so nobody replaces or plants the files of another.
+ * Most services of a cluster only read one file here, so the code that writes is in store-write.ts.
+ */
+
+import {
+  closeSync,
+  constants,
+  existsSync,
+  fstatSync,
+  lstatSync,
+  openSync,
+  readdirSync,
+  readSync,
+  type Stats,
+} from 'node:fs'
+import { codeOf, formatSize } from '@lvs/plugin/text'
+import { attempt } from '../attempt.ts'
+import { type Failure, failure, type Outcome, success } from '../outcome.ts'
+import { explainSystemError } from '../system-error.ts'
+
+export interface ListedFile {
+  readonly name: string
+  readonly bytes: number
+}
+
+export interface StoredText {
+  readonly text: string
+  /** When it was saved, in milliseconds since the epoch. */
+  readonly time: number
+  /** The user of a monitoring system has written it, and this process has another one. */
+  readonly isForeign?: boolean
+}
+
+/** `private` is the default. root and the monitoring system share `common`. `outside` is /var/tmp. */
+export type Area = 'private' | 'common' | 'outside'
+
+/** A Store is the disk below openStored(), which is its only caller. A name has no slash, and does not begin with a dot. */
+export interface Store {
+  /** Replaces the file in one step, and returns its path. */
+  write(name: string, text: string, area?: Area): Promise<Outcome<string>>
+  /** An empty file is `missing`: a power loss leaves such files. One of more than `limit` bytes is `malformed`. */
+  read(name: string, limit: number, area?: Area): Promise<Outcome<StoredText>>
+  /** The private files, sorted by name. `onFailure` gets each folder that cannot be listed. */
+  list(prefix: string, onFailure?: (problem: Failure) => void): Promise<readonly ListedFile[]>
+  remove(name: string, area?: Area): Promise<Failure | undefined>
+}
+
+/** A folder, and the user whose files count in it. */
+export interface Place {
+  readonly folder: string
+  readonly owner: number
+  /** The folder may belong to another user. */
+  readonly isCommon?: boolean
+}
+
+export interface Found {
+  readonly place: Place
+  readonly about: Stats
+}
+
+export const systemFolder = '/var/cache/lvs-checks'
+export const outsideFolder: string = '/var/tmp'
+/** O_PATH, which Node does not name. It opens a folder without the right to list it. */
+const onlyPath = 0o10000000
+
+export function findOwnId(): number {
+  return process.getuid?.() ?? 0
+}
+
+export function findCommonFolder(): string {
+  return process.env.LVS_CHECKS_CACHE || systemFolder
+}
+
+/** The folders of a user, the best first. */
+export function listPlaces(owner: number = findOwnId()): Place[] {
+  const spare: string[] = process.env.LVS_CHECKS_CACHE ? [] : [`/var/tmp/lvs-checks-${owner}`]
+  return [`${findCommonFolder()}/user-${owner}`, ...spare].map(folder => ({ folder, owner }))
+}
+
+export function findCommonPlace(owner: number): Place {
+  return { folder: findCommonFolder(), owner, isCommon: true }
+}
+
+/** The folders to which this user writes. root uses the common folder, where all users look. */
+export function listOwnPlaces(area: Area = 'private'): Place[] {
+  const owner: number = findOwnId()
+  if (area === 'outside') return [{ folder: outsideFolder, owner, isCommon: true }]
+  return area === 'common' && owner === 0 ? [findCommonPlace(0), ...listPlaces()] : listPlaces()
+}
+
+export function isValidName(name: string): boolean {
+  return /^[^./\0][^/\0]*$/.test(name)
+}
+
+/**
+ * Works in a folder that only its owner can change. Every user can make one in /var/tmp, with any name.
+ * @param work gets a path that still leads to this folder if somebody exchanges it meanwhile
+ * @throws an error of the system, or one with the code ETAKEN
+ */
+export function enter<T>({ folder, owner, isCommon }: Place, work: (path: string) => T): T {
+  if (isCommon) return work(folder)
+  const descriptor: number = openSync(folder, onlyPath | constants.O_NOFOLLOW)
+  try {
+    const about: Stats = fstatSync(descriptor)
+    if (!about.isDirectory() || about.uid !== owner || (about.mode & 0o022) !== 0)
+      throw Object.assign(new Error(folder), { code: 'ETAKEN' })
+    const pinned = `/proc/self/fd/${descriptor}`
+    return work(existsSync(pinned) ? pinned : folder)
+  } finally {
+    closeSync(descriptor)
+  }
+}
+
+/** In a common folder, others can add a link to a file, or change one that was written with the umask 000. */
+function isGenuine(about: Stats, { owner, isCommon }: Place): boolean {
+  const isExposed: boolean = isCommon === true && (about.nlink > 1 || (about.mode & 0o022) !== 0)
+  return about.isFile() && about.uid === owner && about.size > 0 && !isExposed
+}
+
+/** The files with this name, the newest first. A time in the future comes last: the clock has been set back since. */
+export function findFiles(places: readonly Place[], name: string): Found[] {
+  if (!isValidName(name)) return []
+  const found: Found[] = places.flatMap(place => {
+    const about = attempt(() => enter(place, path => lstatSync(`${path}/${name}`, { throwIfNoEntry: false })))
+    return about !== undefined && isGenuine(about, place) ? { place, about } : []
+  })
+  const soon: number = Date.now() + 1_000
+  const rank = ({ about }: Found): number => (about.mtimeMs > soon ? 0 : about.mtimeMs)
+  return found.sort((one, other) => rank(other) - rank(one))
+}
+
+/** Follows no link, and does not wait for a FIFO. */
+export function readText(place: Place, name: string, limit: number): Outcome<StoredText> {
+  const read = (path: string): Outcome<StoredText> | undefined => {
+    const flags: number =
+      constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK | constants.O_NOCTTY
+    const descriptor: number = openSync(`${path}/${name}`, flags)
+    try {
+      const about: Stats = fstatSync(descriptor)
+      if (!isGenuine(about, place)) return undefined
+      if (about.size > limit)
+        return failure(
+          'malformed',
+          `${place.folder}/${name} is longer than the limit of ${formatSize(limit)}`,
+        )
+      const bytes: Buffer = Buffer.allocUnsafe(about.size)
+      return readSync(descriptor, bytes) === about.size
+        ? success({ text: bytes.toString(), time: about.mtimeMs })
+        : undefined
+    } finally {
+      closeSync(descriptor)
+    }
+  }
+  try {
+    return enter(place, read) ?? reportMissing(name)
+  } catch (error) {
+    if (codeOf(error) === 'ENOENT') return reportMissing(name)
+    return failure('denied', `cannot read ${explainSystemError(`${place.folder}/${name}`, error).text}`)
+  }
+}
+
+export function reportMissing(name: string): Outcome<never> {
+  return failure('missing', `no earlier run has stored ${name}`)
+}
+
+export function readStored(
+  name: string,
+  limit: number,
+  places: readonly Place[] = listPlaces(),
+): Outcome<StoredText> {
+  const [newest] = findFiles(places, name)
+  return newest === undefined ? reportMissing(name) : readText(newest.place, name, limit)
+}
+
+/** Our own stores are far smaller. */
+const mostFiles = 100_000
+
+export function listStored(
+  prefix: string,
+  places: readonly Place[],
+  onFailure?: (problem: Failure) => void,
+): ListedFile[] {
+  const sizes = new Map<string, number>()
+  const add = (place: Place, path: string): void => {
+    const names: string[] = readdirSync(path).filter(name => name.startsWith(prefix) && isValidName(name))
+    for (const name of names.slice(0, mostFiles)) {
+      const about = lstatSync(`${path}/${name}`, { throwIfNoEntry: false })
+      // With the empty files, so that the caller can remove them.
+      if (about?.isFile() && about.uid === place.owner)
+        sizes.set(name, Math.max(about.size, sizes.get(name) ?? 0))
+    }
+  }
+  // A folder that this user cannot enter gets no files, and a write reports that.
+  for (const place of places.filter(each => attempt(() => enter(each, () => true)))) {
+    try {
+      enter(place, path => add(place, path))
+    } catch (error) {
+      onFailure?.(explainSystemError(`cannot list ${place.folder}`, error))
+    }
+  }
+  return [...sizes]
+    .map(([name, bytes]) => ({ name, bytes }))
+    .sort((one, other) => (one.name < other.name ? -1 : 1))
+}

@@ -1,0 +1,169 @@
+/** All code loads and saves its state through openStored(). Each failure becomes a gap, so no caller can drop one. */
+
+import { storeGap } from '@lvs/plugin'
+import { formatSize } from '@lvs/plugin/text'
+import { type Noting, noteGap } from '../gaps.ts'
+import { type Failure, failure, type Outcome } from '../outcome.ts'
+import type { Area, ListedFile, Store } from './store.ts'
+import { type Declaration, type FileKind, type Shape, storedFiles } from './stored-files.ts'
+
+export interface Storing extends Noting {
+  readonly store: Store
+}
+
+/** A Parser throws an error for invalid content, as a schema of zod does. */
+export interface Parser<Value> {
+  parse(content: unknown): Value
+}
+
+export type KindWith<Schema> = {
+  [Kind in FileKind]: (typeof storedFiles)[Kind]['schema'] extends Schema ? Kind : never
+}[FileKind]
+
+export function openStored(kind: KindWith<'text'>, key: string, probes: Storing): StoredFile<string>
+export function openStored<Value>(kind: KindWith<object>, key: string, probes: Storing): StoredFile<Value>
+export function openStored<Value>(
+  kind: KindWith<'wire'>,
+  key: string,
+  probes: Storing,
+  parser: Parser<Value>,
+): StoredFile<Value>
+export function openStored(
+  kind: FileKind,
+  key: string,
+  probes: Storing,
+  parser?: Parser<unknown>,
+): StoredFile<unknown> {
+  return new StoredFile(kind, key, probes, parser)
+}
+
+/** Lists the files whose keys begin like this. Each `name` is a key for openStored(). */
+export async function listKeys(
+  kind: 'history' | 'pager',
+  start: string,
+  probes: Storing,
+): Promise<ListedFile[]> {
+  const prefix: string = nameFile(kind, '')
+  const files = await probes.store.list(prefix + start, problem => noteGap(storeGap, problem, probes))
+  return files.map(each => ({ ...each, name: each.name.slice(prefix.length) }))
+}
+
+export function nameFile(kind: FileKind, key: string): string {
+  return storedFiles[kind].name.replace('*', () => key)
+}
+
+export class StoredFile<Value> {
+  /** After load(): when the file was saved, in milliseconds since the epoch. */
+  savedAt: number | undefined
+  /** The last failure. A missing file is not one, and neither is a store that the user has switched off. */
+  failure: Failure | undefined
+  #isForeign: boolean = false
+  readonly #declared: Declaration
+  readonly #name: string
+  readonly #probes: Storing
+  readonly #parser: Parser<Value> | undefined
+
+  constructor(kind: FileKind, key: string, probes: Storing, parser?: Parser<Value>) {
+    this.#declared = storedFiles[kind]
+    this.#name = nameFile(kind, key)
+    this.#probes = probes
+    this.#parser = parser
+  }
+
+  /** Returns undefined if the file is missing, unreadable, damaged or untrusted. */
+  async load(): Promise<Value | undefined> {
+    const read = await this.#probes.store.read(this.#name, this.#maxBytes, this.#area)
+    if (!read.ok) return this.#note(read)
+    this.#isForeign = read.value.isForeign === true
+    if (this.#isForeign && this.#declared.readers !== 'monitoring') return undefined
+    const value: Value | undefined = this.#parse(read.value.text)
+    if (value === undefined) await this.discard()
+    else this.savedAt = read.value.time
+    return value
+  }
+
+  /** Returns whether a later run will find the value. */
+  async save(value: Value): Promise<boolean> {
+    const text: string = this.#declared.schema === 'text' ? `${value}` : JSON.stringify(value)
+    const written: Outcome<string> =
+      Buffer.byteLength(text) > this.#maxBytes
+        ? failure(
+            'malformed',
+            `the stored file ${this.#name} would exceed the limit of ${formatSize(this.#maxBytes)}`,
+          )
+        : await this.#probes.store.write(this.#name, text, this.#area)
+    if (written.ok) return true
+    const { gap } = this.#declared
+    if (written.kind === 'missing' && gap !== undefined) noteGap(gap, written, this.#probes)
+    else this.#note(written)
+    return false
+  }
+
+  async remove(): Promise<void> {
+    this.#note(await this.#probes.store.remove(this.#name, this.#area))
+  }
+
+  /** Reports the file as damaged, and removes it, so that the gap ends with this run. */
+  async discard(): Promise<void> {
+    this.#note(failure('malformed', `the stored file ${this.#name} was damaged`))
+    // remove() only reaches the file of this user, which may be intact.
+    if (!this.#isForeign) await this.remove()
+  }
+
+  /** Whether an entry of this time still counts. */
+  isFresh(time: number, now: number): boolean {
+    const { lifetime = Number.POSITIVE_INFINITY, maxAhead = 0 } = this.#declared
+    return time <= now + maxAhead && now - time <= lifetime
+  }
+
+  get #maxBytes(): number {
+    return this.#declared.maxBytes ?? 1_000_000
+  }
+
+  get #area(): Area {
+    if (this.#declared.isOutsideStore) return 'outside'
+    return this.#declared.readers === 'owner' ? 'private' : 'common'
+  }
+
+  #parse(text: string): Value | undefined {
+    const { schema } = this.#declared
+    if (schema === 'text') return text as Value
+    try {
+      const content: unknown = JSON.parse(text)
+      if (schema === 'wire') return this.#parser?.parse(content)
+      return hasShape(content, schema) ? (content as Value) : undefined
+    } catch {
+      return undefined
+    }
+  }
+
+  #note(problem: Failure | undefined): undefined {
+    if (problem === undefined || problem.kind === 'missing') return
+    this.failure = noteGap(this.#declared.gap ?? storeGap, problem, this.#probes)
+  }
+}
+
+function hasShape(value: unknown, shape: Shape): boolean {
+  if (shape === 'string') return typeof value === 'string'
+  if (shape === 'number') return Number.isFinite(value)
+  if (shape === 'amount') return Number.isFinite(value) && Number(value) >= 0
+  if (shape instanceof RegExp) return typeof value === 'string' && shape.test(value)
+  if (Array.isArray(shape)) {
+    if (!Array.isArray(value) || (shape.length > 1 && value.length !== shape.length)) return false
+    return value.every((each, at) => hasShape(each, shape[at] ?? shape[0]))
+  }
+  if (typeof value !== 'object' || value === null) return false
+  return Object.entries(shape).every(([key, inner]) => {
+    const member: unknown = Reflect.get(value, key.replace('?', ''))
+    return (member === undefined && key.endsWith('?')) || hasShape(member, inner)
+  })
+}
+
+/** Returns a store that changes nothing. It answers like one that is switched off. */
+export function makeReadOnly(store: Pick<Store, 'read' | 'list'>): Store {
+  return {
+    ...store,
+    write: async () => failure('missing', 'this command saves nothing'),
+    remove: async () => undefined,
+  }
+}

@@ -1,0 +1,51 @@
+import type { Deadline } from '@lvs/plugin'
+import { quoteWord } from '@lvs/plugin/text'
+import { look } from '#core/action.ts'
+import {
+  isUnderstood,
+  listSenders,
+  parseAdverts,
+  type Sender,
+  tcpdumpArguments,
+} from '#parsers/arp/advert.ts'
+import { lacksPermission } from '#parsers/arp/trouble.ts'
+import { failure, type Outcome, success } from '../outcome.ts'
+import type { Probes } from '../probes.ts'
+import { adviseInstall } from './install-command.ts'
+import { explainRefusal, runPrivileged } from './privileged.ts'
+import { explainExit } from './program-output.ts'
+
+/** timeout(1) has ended the program: 124, or 137 with SIGKILL. With -k, that of uutils before 0.8 reports 125. */
+const endingCodes: readonly (number | undefined)[] = [0, 124, 125, 137]
+
+/**
+ * Listens for VRRP adverts on an interface, and returns their senders. timeout(1) ends tcpdump.
+ * @param seconds a whole number
+ */
+export async function listenForAdverts(
+  device: string,
+  seconds: number,
+  probes: Pick<Probes, 'command' | 'findProgram' | 'thisHost'>,
+  deadline: Deadline,
+): Promise<Outcome<readonly Sender[]>> {
+  const tcpdump = await probes.findProgram('tcpdump')
+  if (!tcpdump.ok) return { ...tcpdump, hint: tcpdump.hint ?? (await adviseInstall('tcpdump', probes)) }
+  const argv = [String(seconds), tcpdump.value, ...tcpdumpArguments(device)]
+  const answer = await runPrivileged('timeout', argv, probes, deadline, result =>
+    lacksPermission(result.stderr),
+  )
+  if (!answer.ok) {
+    const { kind, text, hint } = answer
+    return kind === 'denied' ? explainRefusal('tcpdump', hint) : failure(kind, text, hint)
+  }
+  const { stdout, stderr, exitCode, signal, cut } = answer.value
+  const isOver = (endingCodes.includes(exitCode) || signal === 'SIGKILL') && !/^timeout: /m.test(stderr)
+  if (isOver && /listening on /.test(stderr)) {
+    const adverts = parseAdverts(stdout)
+    if (isUnderstood(stdout, cut ? '' : stderr, adverts)) return success(listSenders(adverts))
+    const hint = [look('Run as root', `tcpdump -n -v -i ${quoteWord(device)} proto 112`)]
+    return failure('malformed', 'the output of tcpdump is cut or has an unknown format', hint)
+  }
+  if (/no such device/i.test(stderr)) return failure('unreachable', `this host has no interface ${device}`)
+  return explainExit('tcpdump', answer.value)
+}

@@ -1,0 +1,23 @@
+import type { Deadline } from '@lvs/plugin'
+import { type Client, parseHalfOpen, parseTcpMetrics } from '#parsers/host/clients.ts'
+import { formats } from '#parsers/host/formats.ts'
+import type { Probes } from '../probes.ts'
+import { askProgram } from './sources.ts'
+
+/**
+ * Hosts that use the services of this host: first those that still wait for a connection, then those whose connections have
+ * ended. Needs no privilege. Empty if nobody is known.
+ */
+export async function readClients(
+  probes: Pick<Probes, 'command'>,
+  deadline: Deadline,
+): Promise<readonly Client[]> {
+  const [waiting, earlier] = await Promise.all([
+    askProgram(['ss', '-Hton', 'state', 'syn-recv'], formats.halfOpen, probes, deadline),
+    askProgram(['ip', 'tcp_metrics', 'show'], formats.earlierClients, probes, deadline),
+  ])
+  return [
+    ...(waiting.ok ? parseHalfOpen(waiting.value) : []),
+    ...(earlier.ok ? parseTcpMetrics(earlier.value) : []),
+  ]
+}

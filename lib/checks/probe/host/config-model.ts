@@ -1,0 +1,39 @@
+import type { Deadline } from '@lvs/plugin'
+import { defaultConfigs } from '#parsers/host/keepalived-process.ts'
+import type { Model } from '#parsers/keepalived/model.ts'
+import type { ReadConfig } from '#parsers/keepalived/read.ts'
+import type { ConfigFiles } from '#parsers/keepalived/sources.ts'
+import { failure, type Outcome, success } from '../outcome.ts'
+import type { Probes } from '../probes.ts'
+import type { Reader } from '../programs/keepalived-version.ts'
+
+/**
+ * The content of keepalived.conf or of a rules file, for checks that need its names and addresses. Its errors are reported by
+ * check_keepalived_config. The parser is loaded here, so that a check without --config starts faster.
+ * @param configId keepalived's -i
+ * @param reader by default the installed keepalived reads its usual file. Any other file may be a copy from another host.
+ */
+export async function readModel(
+  path: string,
+  configId: string | undefined,
+  probes: Probes,
+  deadline: Deadline,
+  reader: Reader | undefined = defaultConfigs.some(each => each === path) ? undefined : [],
+): Promise<Outcome<Model>> {
+  const files = await probes.configFiles(path, configId, deadline, reader, 'unknown')
+  if (!files.ok) return files
+  const rules = await (await import('./ipvs-rules.ts')).readRulesModel(files.value, probes, deadline)
+  if (rules !== undefined) return rules
+  const read = await readWhole(files.value)
+  return read.ok ? success(read.value.model) : read
+}
+
+/** A part of a configuration would lead to false statements. So one that is too large is a failure. */
+export async function readWhole(files: ConfigFiles): Promise<Outcome<ReadConfig>> {
+  const { readConfigOf } = await import('#parsers/keepalived/read.ts')
+  const read = readConfigOf(files)
+  const excess = [...files.diagnostics, ...read.parsed.diagnostics].find(({ rule }) => rule === 'too-much')
+  if (excess === undefined) return success(read)
+  const { mark, text, hint } = excess
+  return failure('malformed', mark === undefined ? text : `${mark.file}:${mark.line}: ${text}`, hint)
+}

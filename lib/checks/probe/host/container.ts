@@ -1,0 +1,123 @@
+import { dirname, resolve } from 'node:path'
+import { defaultConfigs } from '#parsers/host/keepalived-process.ts'
+import { findHostSide, findMount, type Mount, translatePath } from '#parsers/host/mounts.ts'
+import { valueIfOk } from '../outcome.ts'
+import type { Probes } from '../probes.ts'
+import { isSameFile, readMounts, readStartFolder } from './processes.ts'
+
+type Asking = Pick<Probes, 'readFile' | 'describeFile'>
+
+/** The keepalived.conf of a keepalived that has its own files. Plain JSON. */
+export interface ContainerFile {
+  /** A name that outlasts the container: the path on the host if there is one, otherwise that in the container. */
+  readonly path: string
+  /** Where the check reads it. */
+  readonly source: string
+  /** The container has a copy of it, so only a restart loads a change. */
+  readonly isCopied?: true
+  /** `path` is that in the container. */
+  readonly isInside?: true
+}
+
+/** A keepalived that has its own files, and its option -f. */
+export interface Contained {
+  readonly pid: number
+  readonly root: string
+  readonly config: string | undefined
+}
+
+/** Probes for files that take paths as a process sees them. */
+export function seenFrom<T extends Pick<Probes, 'readFile' | 'readFileStart' | 'describeFile'>>(
+  root: string | undefined,
+  probes: T,
+): T {
+  if (root === undefined) return probes
+  return {
+    ...probes,
+    readFile: (path, ...rest) => probes.readFile(root + path, ...rest),
+    readFileStart: (path, ...rest) => probes.readFileStart(root + path, ...rest),
+    describeFile: path => probes.describeFile(root + path),
+  }
+}
+
+/** systemd hides or replaces these folders for a service, and keepalived itself does that for net_namespace. */
+const ofServices = /^\/(?:run|proc|sys|dev|tmp|var\/tmp|home|root|etc\/netns)(?:\/|$)/
+
+/** Whether a process has another root folder than the check, or at least other files in some folder. */
+export function compareMounts(own: readonly Mount[], ofCheck: readonly Mount[]): 'root' | 'some' | 'same' {
+  // A process that is ending has no mounts.
+  if (own.length === 0) return 'same'
+  const [root, ourRoot] = [findMount('/', own), findMount('/', ofCheck)]
+  if (root?.device !== ourRoot?.device || root?.folder !== ourRoot?.folder) return 'root'
+  const keyOf = ({ device, folder, place }: Mount) => `${device} ${folder} ${place}`
+  const shared = new Set(ofCheck.map(keyOf))
+  const others = own.filter(each => !shared.has(keyOf(each)) && !ofServices.test(each.place))
+  return others.some(({ place }) => translatePath(place, own, ofCheck) !== place) ? 'some' : 'same'
+}
+
+interface Sight {
+  /** The path of the file in the container. */
+  readonly inner: string
+  readonly own: readonly Mount[]
+  readonly ofHost: readonly Mount[]
+}
+
+async function look({ pid, root, config }: Contained, probes: Asking): Promise<Sight> {
+  const [own, ofHost] = await Promise.all([readMounts(pid, probes), readMounts('self', probes)])
+  if (config !== undefined) {
+    const folder = config.startsWith('/') ? undefined : await readStartFolder(pid, probes)
+    return { inner: resolve(folder ?? '/', config), own, ofHost }
+  }
+  const [packaged, selfBuilt] = defaultConfigs
+  const isThere = async (path: string) =>
+    own.some(({ place }) => place === path || place === dirname(path)) ||
+    (await probes.describeFile(root + path)).ok
+  const isSelfBuilt = !(await isThere(packaged)) && (await isThere(selfBuilt))
+  return { inner: isSelfBuilt ? selfBuilt : packaged, own, ofHost }
+}
+
+/** The file that the keepalived of a container uses. */
+export async function findContainerFile(container: Contained, probes: Asking): Promise<ContainerFile> {
+  return fileOf(container, await look(container, probes))
+}
+
+function fileOf({ root }: Contained, { inner, own, ofHost }: Sight): ContainerFile {
+  // An editor has replaced the file on the host, but the container still has the old one.
+  const replaced = findMount(inner, own)?.isDeleted ? translatePath(inner, own, ofHost) : undefined
+  if (replaced !== undefined) return { path: replaced, source: replaced, isCopied: true }
+  const path = findHostSide(inner, own, ofHost)
+  return { path: path ?? inner, source: root + inner, isInside: path === undefined || undefined }
+}
+
+const fileLimit = 16 * 1024 * 1024
+
+/**
+ * Whether the keepalived of a container runs with a file that the user has named: by its path in the container, by the
+ * host's side of a mount, or as the original of a copy. `unknown` if this user cannot compare the files.
+ */
+export async function matchContainerFile(
+  given: string,
+  container: Contained,
+  probes: Asking,
+): Promise<ContainerFile | 'other' | 'unknown'> {
+  const sight = await look(container, probes)
+  const { inner, own, ofHost } = sight
+  const file = fileOf(container, sight)
+  const about = await probes.describeFile(given)
+  const path = valueIfOk(about)?.direct ?? resolve(given)
+  const hostSide = file.isCopied ? file.path : findHostSide(inner, own, ofHost)
+  if (path === hostSide || (await isSameFile(given, file.source, probes))) return file
+  if (!about.ok && about.kind === 'missing') return path === inner ? file : 'other'
+  if (hostSide !== undefined && findMount(inner, own)?.place !== '/') return 'other'
+  // The start script of the container copies the file from a mount, as in kolla.
+  const mounted = translatePath(path, ofHost, own) ?? path
+  const mount = findMount(mounted, own)
+  if (mounted !== path && [mounted, dirname(mounted)].includes(mount?.place ?? ''))
+    return { path, source: mount?.isDeleted ? path : container.root + mounted, isCopied: true }
+  const [original, copy] = await Promise.all(
+    [given, file.source].map(each => probes.readFile(each, fileLimit)),
+  )
+  if (original?.ok && copy?.ok)
+    return original.value.equals(copy.value) ? { path, source: file.source, isCopied: true } : 'other'
+  return copy?.ok === false && copy.kind === 'denied' ? 'unknown' : 'other'
+}

@@ -1,0 +1,93 @@
+/** Keeps counters of the kernel from one run to the next. Several checks read them, so a rise stays in the file for a while. */
+
+import type { Deadline } from '@lvs/plugin'
+import { openStored } from '../files/stored-file.ts'
+import type { Probes } from '../probes.ts'
+import { readUptime } from './processes.ts'
+
+/** A counter has risen by so much within the last seconds. */
+export interface Rise {
+  readonly by: number
+  readonly seconds: number
+  /** Seconds since a run has last seen it rise. */
+  readonly ago?: number
+  /** It is proven to have risen for so many seconds. One short burst has 0. */
+  readonly lasted?: number
+}
+
+/** Callers with different counters need different files. */
+interface Place {
+  readonly name: string
+  /** Milliseconds for which a rise counts. */
+  readonly keptMs: number
+}
+
+/** Between two times, in milliseconds since the epoch. */
+type Step = readonly [by: number, from: number, until: number]
+type Stored = readonly [name: string, value: number, steps: readonly Step[]]
+
+/** A rise counts as long as errors in the log do by default. */
+const ofKernel: Place = { name: 'counters', keptMs: 900_000 }
+const mostSteps = 100
+
+/** The counters that have risen lately. The first run finds none, and neither does the first one after a reboot. */
+export async function findRises(
+  read: () => Promise<ReadonlyMap<string, number>>,
+  probes: Probes,
+  deadline: Deadline,
+  { name: prefix, keptMs }: Place = ofKernel,
+): Promise<Map<string, Rise>> {
+  // Each network namespace has its own counters.
+  const namespace = await probes.describeFile('/proc/self/ns/net')
+  if (!namespace.ok) return new Map()
+  const file = openStored<readonly Stored[]>('counters', `${prefix}-${namespace.value.inode}`, probes)
+  const counters: ReadonlyMap<string, number> = await read()
+  const earlier: readonly Stored[] = (await file.load()) ?? []
+  const now: number = deadline.today()
+  const { savedAt = now } = file
+  const before = new Map(file.isFresh(savedAt, now) ? earlier.map(each => [each[0], each]) : [])
+  const isRecent = ([, , until]: Step): boolean => file.isFresh(until, now) && now - until <= keptMs
+  let next = [...counters].map(([name, value]): Stored => {
+    const [, last = value, steps = []] = before.get(name) ?? []
+    const all: readonly Step[] = value > last ? [...steps, [value - last, savedAt, now]] : steps
+    return [name, value, all.filter(isRecent).slice(-mostSteps)]
+  })
+  if (next.some(([, , steps]) => steps.length > 0)) {
+    const uptime = await readUptime(probes)
+    const boot: number = uptime.ok ? now - uptime.value * 1000 : now
+    next = next.map(([name, value, steps]) => [name, value, steps.filter(([, from]) => from > boot)])
+  }
+  await file.save(next)
+  return new Map(
+    next.flatMap(([name, , steps]): [string, Rise][] => {
+      const by: number = steps.reduce((sum, [each]) => sum + each, 0)
+      const [first, last] = [steps[0], steps.at(-1)]
+      if (first === undefined || last === undefined) return []
+      const measure = (from: number, until: number): number => Math.max(0, Math.ceil((until - from) / 1000))
+      return [
+        [
+          name,
+          {
+            by,
+            seconds: measure(first[1], now),
+            ago: measure(last[2], now),
+            lasted: measure(first[2], last[1]),
+          },
+        ],
+      ]
+    }),
+  )
+}
+
+/** False if an earlier run proves that this counter has not risen lately. A check then need not watch it. */
+export async function mayBeRising(
+  name: string,
+  errors: number,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<boolean> {
+  // The clock always rises, so it shows whether there was an earlier run.
+  const counters = new Map(Object.entries({ errors, clock: deadline.today() }))
+  const rises = await findRises(async () => counters, probes, deadline, { name, keptMs: 60_000 })
+  return !rises.has('clock') || rises.has('errors')
+}

@@ -1,0 +1,20 @@
+import { formats } from '#parsers/host/formats.ts'
+import { parseNetDev } from '#parsers/host/parse-net-dev.ts'
+import { type Outcome, success } from '../outcome.ts'
+import type { Probes } from '../probes.ts'
+import { readKernelFile } from './sources.ts'
+
+/** A line of an interface has 130 bytes. */
+const limit = 16 * 1024 * 1024
+
+/**
+ * The interfaces of a network namespace with their received packets, without starting a program.
+ * @param net `/proc/net`, or `/proc/PID/net` of a process
+ */
+export async function readDevices(
+  net: string,
+  probes: Pick<Probes, 'readFile'>,
+): Promise<Outcome<ReadonlyMap<string, number>>> {
+  const text = await readKernelFile(`${net}/dev`, limit, formats.devices, probes)
+  return text.ok ? success(parseNetDev(text.value)) : text
+}

@@ -1,0 +1,44 @@
+import type { Deadline } from '@lvs/plugin'
+import { type Hint, look, orElse } from '#core/action.ts'
+import { advisePermissions } from '../files/grant-access.ts'
+import { failure, type Outcome, success } from '../outcome.ts'
+import type { Probes } from '../probes.ts'
+import type { CommandResult } from '../programs/command.ts'
+import { runPrivileged } from './privileged.ts'
+import { readOutput } from './program-output.ts'
+
+export type Asking = Pick<Probes, 'command' | 'findProgram' | 'readFile' | 'thisHost' | 'noteGap' | 'door'>
+
+/** The checks of an agent share the output of a program. With 50,000 rules, a second copy of its values needs 40 MB. */
+const parsed = new WeakMap<CommandResult, Map<string, unknown>>()
+
+/** Runs a program that prints rules of the packet filter. `parse` returns undefined if the output has an unknown format. */
+export async function askFilterProgram<T>(
+  words: readonly string[],
+  parse: (stdout: string, stderr: string) => T | undefined,
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Outcome<T>> {
+  const [program = '', ...argv] = words
+  const command = words.join(' ')
+  const answer = await runPrivileged(program, argv, probes, deadline)
+  // A line for sudoers allows only the first of several programs.
+  if (!answer.ok && answer.kind === 'denied' && answer.cause !== 'confined')
+    return { ...answer, hint: [...advisePermissions(), ...(answer.hint ?? []).map(orElse)] }
+  if (!answer.ok) return answer
+  const output = readOutput(command, answer.value)
+  if (!output.ok) return output
+  const read = parsed
+    .getOrInsertComputed(answer.value, () => new Map())
+    .getOrInsertComputed(command, () => parse(output.value, answer.value.stderr)) as T | undefined
+  if (read !== undefined) return success(read)
+  return failure(
+    'malformed',
+    `the output of ${command} is cut or has an unknown format`,
+    lookAtOutput(command),
+  )
+}
+
+export function lookAtOutput(command: string): Hint {
+  return [look('Run as root', command)]
+}

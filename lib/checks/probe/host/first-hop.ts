@@ -1,0 +1,148 @@
+import type { Deadline } from '@lvs/plugin'
+import { familyOf } from '#core/address.ts'
+import { isInSubnet } from '#core/subnet.ts'
+import { macsOf } from '#parsers/arp/round.ts'
+import { type Interface, isLoopback, isRunning } from '#parsers/host/interface.ts'
+import { isPermanent, type Neighbour } from '#parsers/host/neighbour.ts'
+import { parseRouteError, type RouteEntry } from '#parsers/host/route.ts'
+import { singlePing } from '../net/single-ping.ts'
+import type { Probes } from '../probes.ts'
+import { matchRoute, readInterfaces } from './iproute.ts'
+import { readNeighbours } from './neighbours.ts'
+
+/** Where the packets of this host for an address go first. Plain JSON. */
+export interface FirstHop {
+  readonly address: string
+  /** This host has no route, or one that discards the packets. */
+  readonly lack?: 'no route' | 'blackhole' | 'prohibit' | 'unreachable'
+  readonly route?: RouteEntry
+  /** What this host knows of the router, or of the address itself on a link. */
+  readonly neighbour?: Neighbour
+  /** The address belongs to the network of this interface, but the route leads to a router. */
+  readonly ownLink?: string
+  /** The address answers ping on that link, but not by the route. */
+  readonly answersDirectly?: boolean
+  /** Packets for the address do not even reach the interface. */
+  readonly isHeld?: true
+  /** MAC addresses that answer ARP, although the neighbour entry is permanent. Missing if nobody may ask. */
+  readonly macs?: readonly string[]
+  /** A host on this link answers ARP for the address, so it is up. */
+  readonly answersArp?: true
+  /** This MAC address answers for it, but the entry of this host had another one. The answer has corrected the entry. */
+  readonly movedTo?: string
+}
+
+type Asking = Pick<Probes, 'command' | 'findProgram' | 'ping' | 'thisHost' | 'isKnownStale'>
+
+/**
+ * Looks at the first hop after an address has not answered: is this host itself the reason? A suspicion is tested, because a
+ * strange route or entry may be intended.
+ * @param scope `this host` does not find out `answersArp`, which costs two programs and a second
+ */
+export async function findFirstHop(
+  address: string,
+  probes: Asking,
+  deadline: Deadline,
+  scope?: 'this host',
+): Promise<FirstHop | undefined> {
+  const [route, interfaces] = await Promise.all([
+    matchRoute(address, probes, deadline),
+    readInterfaces(probes, deadline),
+  ])
+  if (!route.ok)
+    return route.kind === 'unreachable'
+      ? { address, lack: parseRouteError(route.text) ?? 'no route' }
+      : undefined
+  const { gateway, device } = route.value
+  const findNeighbour = async () => {
+    const neighbours = await readNeighbours(probes, deadline, 'with times')
+    const next = gateway ?? address
+    return neighbours.ok
+      ? neighbours.value.find(each => each.address === next && each.device === device)
+      : 'unknown'
+  }
+  const neighbour = await findNeighbour()
+  if (neighbour === 'unknown') return { address, route: route.value }
+  const hop = { address, route: route.value, neighbour }
+  const ownLink = interfaces.ok && gateway !== undefined ? findLink(address, interfaces.value) : undefined
+  if (ownLink !== undefined) {
+    return { ...hop, ownLink, answersDirectly: await isBypassBetter(address, ownLink, probes, deadline) }
+  }
+  const link = interfaces.ok ? interfaces.value.find(({ name }) => name === device) : undefined
+  if (isUnused(neighbour) && link !== undefined && needsNeighbours(link)) {
+    const reply = await probes.ping(singlePing(address), deadline)
+    const now = reply.ok ? await findNeighbour() : 'unknown'
+    if (now !== 'unknown' && isUnused(now)) return { ...hop, isHeld: true }
+  }
+  if (neighbour?.mac === undefined) return hop
+  const isFixed = isPermanent(neighbour.state)
+  if (!isFixed && (gateway !== undefined || scope === 'this host' || (await probes.isKnownStale?.(address))))
+    return hop
+  const macs = await askWhoAnswers(neighbour, probes, deadline)
+  if (isFixed) return { ...hop, macs }
+  if (macs?.[0] === undefined) return hop
+  return macs.includes(neighbour.mac) ? { ...hop, answersArp: true } : { ...hop, movedTo: macs[0] }
+}
+
+/** Seconds: longer than a look takes. */
+const lately = 3
+
+/**
+ * The kernel looks for a neighbour, or verifies an old entry, as soon as a packet passes the packet filter. Right after a packet
+ * was sent, an unused entry shows that this one did not pass.
+ */
+function isUnused(neighbour: Neighbour | undefined): boolean {
+  if (neighbour === undefined) return true
+  // Two hosts that claim the address renew the entry all the time, whatever this host sends.
+  const { state, updated = Number.POSITIVE_INFINITY } = neighbour
+  return state === 'STALE' && updated > lately
+}
+
+function needsNeighbours({ flags }: Interface): boolean {
+  return !['NOARP', 'LOOPBACK', 'POINTOPOINT'].some(flag => flags.includes(flag))
+}
+
+/** The interface whose network contains the address. */
+function findLink(address: string, interfaces: readonly Interface[]): string | undefined {
+  const isWide = ({ family, prefix }: Interface['addresses'][number]) => prefix < (family === 4 ? 32 : 128)
+  return interfaces.find(
+    each =>
+      isRunning(each) &&
+      !isLoopback(each) &&
+      each.addresses.some(own => isWide(own) && isInSubnet(address, own.address, own.prefix)),
+  )?.name
+}
+
+/** Pings the address both ways. */
+async function isBypassBetter(
+  target: string,
+  source: string,
+  probes: Asking,
+  deadline: Deadline,
+): Promise<boolean> {
+  const request = { target, packets: 2, interval: 0.3, seconds: 2, size: 56 }
+  const [byRoute, directly] = await Promise.all([
+    probes.ping(request, deadline),
+    probes.ping({ ...request, source, direct: true }, deadline),
+  ])
+  const isAnswered = (reply: typeof byRoute) => reply.ok && reply.value.received > 0
+  return isAnswered(directly) && !isAnswered(byRoute)
+}
+
+/** The MAC addresses that answer for a neighbour; undefined if this user may not send ARP requests. */
+export async function askWhoAnswers(
+  { address, device }: Pick<Neighbour, 'address' | 'device'>,
+  probes: Asking,
+  deadline: Deadline,
+): Promise<readonly string[] | undefined> {
+  const { askArp, askNdisc, findArping } = await import('./arp.ts')
+  const request = { address, interface: device, count: 1 }
+  if (familyOf(address) === 6) {
+    const round = await askNdisc('ndisc6', request, probes, deadline)
+    return round.ok ? macsOf(round.value) : undefined
+  }
+  const arping = await findArping('arping', probes, deadline)
+  if (!arping.ok) return undefined
+  const round = await askArp(arping.value, { ...request, quiet: false }, probes, deadline)
+  return round.ok ? macsOf(round.value) : undefined
+}

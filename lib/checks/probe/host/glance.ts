@@ -1,0 +1,67 @@
+import type { Deadline } from '@lvs/plugin'
+import {
+  type ArpingRequest,
+  arpingArguments,
+  endsAtFirstAnswer,
+  hasAnnounced,
+  parseArping,
+} from '#parsers/arp/arping.ts'
+import { ndiscArguments, parseNdisc } from '#parsers/arp/ndisc6.ts'
+import { joinSimultaneous, type Round } from '#parsers/arp/round.ts'
+import type { Probes } from '../probes.ts'
+import type { Arping } from './arp.ts'
+
+type Asking = Pick<Probes, 'command' | 'door'>
+
+/** Seconds. A host answers within milliseconds, but Linux delays each answer of proxy ARP by 0.4 s on average. */
+export const glanceSeconds = 0.5
+
+/**
+ * Sends all ARP requests at once, and listens only for a moment. arping cannot do that, so each request needs a process.
+ * undefined if that does not work here: `askArp` then uses sudo, or explains the problem.
+ */
+export async function glanceArp(
+  { program, kind }: Arping,
+  request: ArpingRequest,
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Round | undefined> {
+  // The others may stop at the first answer, or keep answers in a buffer.
+  if (!kind.endsWith('iputils') || endsAtFirstAnswer(kind, request)) return undefined
+  const argv = ['-s', 'INT', `${glanceSeconds}`, program, ...arpingArguments(kind, { ...request, count: 1 })]
+  const parse = (stdout: string) => (request.quiet && hasAnnounced(stdout) ? undefined : parseArping(stdout))
+  return runAtOnce(request.count, ['timeout', argv], parse, probes, deadline)
+}
+
+/** The same with neighbour solicitations. */
+export function glanceNdisc(
+  program: string,
+  request: Omit<ArpingRequest, 'quiet'>,
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Round | undefined> {
+  const argv = ndiscArguments(request.address, request.interface, glanceSeconds * 1000)
+  return runAtOnce(request.count, [program, argv], parseNdisc, probes, deadline)
+}
+
+async function runAtOnce(
+  count: number,
+  [program, argv]: readonly [string, readonly string[]],
+  parse: (stdout: string) => Round | undefined,
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Round | undefined> {
+  const runOnce = async (): Promise<string> => {
+    const run = await probes.command(program, argv, deadline)
+    return run.ok ? run.value.stdout : ''
+  }
+  const outputs: string[] =
+    count === 3 && probes.door !== undefined
+      ? await probes.door.runThrice([program, ...argv], deadline)
+      : await Promise.all(Array.from({ length: count }, runOnce))
+  const rounds: Round[] = outputs.flatMap(output => parse(output) ?? [])
+  // On a busy host, a program may be stopped before it has sent its request.
+  return rounds.filter(({ sent, gap }) => sent === 1 && gap === undefined).length === count
+    ? joinSimultaneous(rounds)
+    : undefined
+}

@@ -1,0 +1,99 @@
+import { type Deadline, withinSeconds } from '@lvs/plugin'
+import type { Checker } from '#parsers/keepalived/model.ts'
+import { singlePing } from '../../net/single-ping.ts'
+import type { Target } from '../../net/target.ts'
+import type { Probes } from '../../probes.ts'
+import { failedWith, passed, unknown, type Verdict, wrongAnswer } from './verdict.ts'
+
+type Asked = Pick<Checker, 'type' | 'question' | 'source'> & Partial<Pick<Checker, 'address' | 'port'>>
+
+type Asking = Pick<Probes, 'tcp' | 'udp' | 'ping' | 'command'>
+
+/**
+ * Repeats a health check of keepalived once, on one connection, and as keepalived does it. Of several pages it asks the first.
+ * @param seconds the longest time, instead of connect_timeout
+ */
+export async function repeatCheck(
+  checker: Asked,
+  seconds: number,
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Verdict> {
+  const verdict = await askServer(checker, seconds, probes, withinSeconds(seconds, deadline))
+  // The address of bindto may be on the other director, as a VIP is.
+  const isElsewhere =
+    checker.source?.address !== undefined && 'code' in verdict && verdict.code === 'EADDRNOTAVAIL'
+  return isElsewhere ? unknown('this host does not have the address of bindto') : verdict
+}
+
+async function askServer(checker: Asked, seconds: number, probes: Asking, own: Deadline): Promise<Verdict> {
+  const { type, address, port, question, source } = checker
+  if (question?.kind === 'script') {
+    const { runScript } = await import('./script.ts')
+    return runScript(question, probes, own)
+  }
+  if (address === undefined || port === undefined) return unknown(`${type} does not connect to a server`)
+  if (source?.interface !== undefined || source?.port !== undefined || (source?.fwmark ?? 0) > 0) {
+    return unknown('keepalived connects in a special way: bind_if, bind_port or fwmark')
+  }
+  const target: Target = { host: address, port, source: source?.address }
+  switch (question?.kind) {
+    case 'http': {
+      const [page] = question.pages
+      if (page === undefined) return unknown('the check has no page')
+      const { askPage } = await import('./http.ts')
+      const tls = type === 'SSL_GET' ? { serverName: page.tlsName ?? address, verify: false } : undefined
+      return askPage(page, question.protocol, { ...target, tls }, probes, own)
+    }
+    case 'smtp':
+      return greet(question.helo, target, probes, own)
+    case 'dns':
+    case 'udp': {
+      const { askDns, askUdp } = await import('./datagrams.ts')
+      const server = { address, port, source: source?.address }
+      return question.kind === 'dns'
+        ? askDns(question, server, probes, own)
+        : askUdp(question, server, probes, own)
+    }
+    default:
+      return type === 'PING_CHECK' ? ping(checker, seconds, probes, own) : connect(target, probes, own)
+  }
+}
+
+async function connect(target: Target, probes: Asking, deadline: Deadline): Promise<Verdict> {
+  const reply = await probes.tcp({ target }, deadline)
+  return reply.ok ? passed : failedWith(reply)
+}
+
+async function ping(checker: Asked, seconds: number, probes: Asking, deadline: Deadline): Promise<Verdict> {
+  const { address = '', source } = checker
+  const wait = Math.max(1, Math.floor(seconds))
+  const request = { ...singlePing(address, wait), source: source?.address }
+  const reply = await probes.ping(request, deadline)
+  if (!reply.ok) return isOurFault(reply.kind) ? unknown(reply.text) : failedWith(reply)
+  return reply.value.received > 0
+    ? passed
+    : { result: 'failed', kind: 'timeout', cause: 'no-ping', text: 'no answer to ping' }
+}
+
+/** ping is missing, or this user may not run it. */
+function isOurFault(kind: string): boolean {
+  return kind === 'missing' || kind === 'denied'
+}
+
+/** The conversation of an SMTP_CHECK. keepalived reads only the first line of each answer. */
+async function greet(helo: string, target: Target, probes: Asking, deadline: Deadline): Promise<Verdict> {
+  const reply = await probes.tcp({ target, turns: [`HELO ${helo}\r\n`, 'QUIT\r\n'] }, deadline)
+  if (!reply.ok) return failedWith(reply)
+  const [banner = '', welcome, goodbye] = reply.value.answers ?? []
+  if (!banner.startsWith('220 ')) return wrongReply('the greeting is', banner, '220')
+  if (welcome === undefined) return wrongAnswer('HELO is not answered')
+  if (!welcome.startsWith('250 ')) return wrongReply('HELO is answered with', welcome, '250')
+  return goodbye === undefined ? wrongAnswer('QUIT is not answered') : passed
+}
+
+/** keepalived also rejects the right status if no space follows it, as in a reply of several lines. */
+function wrongReply(lead: string, reply: string, status: string): Verdict {
+  const word = /^[\x21-\x7e]{1,20}/.exec(reply)?.[0] ?? 'not SMTP'
+  return wrongAnswer(`${lead} ${word}`, word.startsWith(status) ? `${status} and a space` : status)
+}

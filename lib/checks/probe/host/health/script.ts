@@ -1,0 +1,36 @@
+import type { Deadline } from '@lvs/plugin'
+import type { Question } from '#parsers/keepalived/model.ts'
+import type { Probes } from '../../probes.ts'
+import { passed, unknown, type Verdict, wrongAnswer } from './verdict.ts'
+
+/**
+ * Runs the program of a MISC_CHECK with its arguments, without a shell. As root, it runs as the configured user, like
+ * keepalived. Another user runs it with its own permissions, so a failure may have another cause there.
+ */
+export async function runScript(
+  { words, account, dynamic }: Extract<Question, { kind: 'script' }>,
+  probes: Pick<Probes, 'command' | 'door'>,
+  deadline: Deadline,
+): Promise<Verdict> {
+  const [program = '', ...argv] = words
+  const isRoot = process.getuid?.() === 0
+  const user = account?.user
+  const asUser = ['--reuid', user ?? '', '--regid', account?.group ?? user ?? '', '--init-groups', '--']
+  // Behind the door, the script must not inherit the right to read each file.
+  const withoutRights = probes.door && ['--inh-caps=-dac_read_search', '--']
+  const change = isRoot && user !== undefined && user !== 'root' ? asUser : withoutRights
+  const result = await (change === undefined
+    ? probes.command(program, argv, deadline)
+    : probes.command('setpriv', [...change, program, ...argv], deadline))
+  const name = program.replace(/^.*\//, '')
+  const note = isRoot ? '' : ' when this user runs it'
+  if (!result.ok) {
+    if (result.kind === 'denied') return unknown(result.text)
+    const problem = result.kind === 'timeout' ? 'does not end' : 'cannot run'
+    return { result: 'failed', kind: result.kind, text: `${name} ${problem}${note}` }
+  }
+  const { exitCode, signal } = result.value
+  if (withoutRights && exitCode === 126) return unknown(`cannot run ${program}: permission denied`)
+  if (exitCode === 0 || (dynamic && exitCode !== undefined && exitCode >= 2)) return passed
+  return wrongAnswer(`${name} exits with ${exitCode ?? signal}${note}`, '0')
+}

@@ -1,0 +1,81 @@
+import { type Action, type Hint, look } from '#core/action.ts'
+import type { Failure, FailureKind } from '../../outcome.ts'
+
+/**
+ * Failures that their kind does not describe well enough. `silent`: the server does not react at all. `closed-port`: it refuses
+ * the connection. `page`: the text begins with the path of a page. `no-host`, `several-hosts`, `misdelivered`: according to ARP.
+ */
+export type FailureCause =
+  | NonNullable<Failure['cause']>
+  | 'silent'
+  | 'no-ping'
+  | 'closed-port'
+  | 'page'
+  | 'no-host'
+  | 'several-hosts'
+  | 'misdelivered'
+
+/** These causes lie in the network. A client may get through by chance, so its success says nothing against the health check. */
+export function isProven(cause: string | undefined): boolean {
+  return /^(?:no-host|several-hosts|misdelivered|no-own-route|no-route-at-router)$/.test(cause ?? '')
+}
+
+/** The result of a health check that was repeated. Plain JSON without secrets. */
+export type Verdict =
+  | { readonly result: 'passed' }
+  | {
+      readonly result: 'failed'
+      /** `answer`: the server answers, but not as expected. */
+      readonly kind: FailureKind | 'answer'
+      readonly cause?: FailureCause
+      /** `/health answers 404`, `connection refused` */
+      readonly text: string
+      readonly expected?: string
+      readonly hint?: Hint
+      /** The HTTP status, if it is wrong. */
+      readonly status?: number
+      /** The digest of the page is wrong. */
+      readonly isOtherPage?: true
+      /** The error of the system, such as `EINVAL`. */
+      readonly code?: string
+      /** The URL that failed, without secrets. */
+      readonly url?: string
+      /** The host name that the check sends, if it is not that of the URL. */
+      readonly host?: string
+    }
+  /** The check was not repeated, or its result proves nothing. */
+  | { readonly result: 'unknown'; readonly text: string }
+
+export type FailedVerdict = Extract<Verdict, { result: 'failed' }>
+
+export const passed: Verdict = { result: 'passed' }
+
+export function unknown(text: string): Verdict {
+  return { result: 'unknown', text }
+}
+
+export function wrongAnswer(text: string, expected?: string): FailedVerdict {
+  return { result: 'failed', kind: 'answer', text, expected }
+}
+
+/** Errors of this host, with a sentence about a real server. */
+const ownErrors: Readonly<Record<string, readonly [text: string, action: Action]>> = {
+  EINVAL: ['this host has a blackhole route to it', look('Show the route', 'ip route show type blackhole')],
+  EADDRNOTAVAIL: [
+    'this host has no free port for the connection',
+    look('Look for what uses them', 'ss -s; sysctl net.ipv4.ip_local_port_range'),
+  ],
+}
+
+/** The verdict for a probe without an answer. */
+export function failedWith({ kind, text, hint, cause, connection, code = '' }: Failure): Verdict {
+  const own = ownErrors[code]
+  if (own !== undefined) return { result: 'failed', kind, text: own[0], hint: [own[1]], code }
+  const failed = { result: 'failed', kind, cause, text, hint } as const
+  // Their texts say how long the check waited, which depends on its own deadline.
+  if (kind === 'timeout') return { ...failed, cause: 'silent', text: 'no answer' }
+  if (cause === 'own-drops')
+    return { ...failed, text: 'this host dropped its own packets (packet filter, or full connection table)' }
+  // On an open connection, TLS has refused.
+  return kind === 'refused' && connection === undefined ? { ...failed, cause: 'closed-port' } : failed
+}

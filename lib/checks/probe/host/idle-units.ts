@@ -1,0 +1,127 @@
+import type { Deadline } from '@lvs/plugin'
+import { orderBy, unique } from '#core/lists.ts'
+import { type IdleUnit, parseIdleUnits, unitProperties } from '#parsers/host/unit-states.ts'
+import type { Probes } from '../probes.ts'
+import { readUptime } from './processes.ts'
+import { unitFolders } from './systemd.ts'
+import { listNames, readTextFile } from './text-file.ts'
+import { findLastError, readUnitLog } from './unit-log.ts'
+
+type Asking = Pick<Probes, 'command' | 'readFile' | 'listFolder'>
+
+/** A service that does not run. */
+export interface Unit extends Pick<IdleUnit, 'unit' | 'state' | 'isDisabled'> {
+  /** Since its end. */
+  readonly seconds?: number
+  /** Its last one before a failure, without secrets. */
+  readonly error?: string
+  /** Those of the closed ports that its command line or its files in /etc name. */
+  readonly ports: readonly number[]
+}
+
+const [nameLimit, unitLimit, fileLimit, byteLimit] = [10_000, 30, 100, 1_000_000]
+
+/** The likeliest reason for a closed port comes first. */
+const order: readonly IdleUnit['state'][] = [
+  'failed',
+  'restarting',
+  'stopped',
+  'masked',
+  'not started',
+  'disabled',
+]
+
+/**
+ * The services that are configured for these closed ports, and all that have failed. The kernel does not remember who had a
+ * port, so the settings must show it. Empty without systemd. Every user may ask.
+ */
+export async function findIdleUnits(
+  ports: readonly number[],
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Unit[]> {
+  const inEtc = await listNames('/etc', nameLimit, probes)
+  const settingsOf = (unit: string) => nameSettings(unit).filter(each => inEtc.includes(each))
+  // systemd forgets a unit that is neither enabled nor running, so the pattern would miss it.
+  const files = (await Promise.all(unitFolders.map(folder => listNames(folder, nameLimit, probes)))).flat()
+  const named = unique(files).filter(name => /^\w[\w.-]*\.service$/.test(name) && settingsOf(name).length > 0)
+  const argv = [
+    'show',
+    '--all',
+    `--property=${unitProperties.join()}`,
+    '*.service',
+    ...named.slice(0, fileLimit),
+  ]
+  const [answer, uptime] = await Promise.all([
+    probes.command('systemctl', argv, deadline),
+    readUptime(probes),
+  ])
+  const idle = (answer.ok ? parseIdleUnits(answer.value.stdout) : []).toSorted(
+    orderBy(
+      each => order.indexOf(each.state),
+      each => -(each.ended ?? 0),
+    ),
+  )
+  const found: Unit[] = []
+  for (const { unit, state, ended, command, isDisabled } of idle) {
+    if (deadline.signal.aborted || found.length >= unitLimit) break
+    const settings = await readSettings(
+      settingsOf(unit).map(name => `/etc/${name}`),
+      probes,
+    )
+    const own = ports.filter(port => namesPort(command, settings, port))
+    const seconds = ended !== undefined && uptime.ok ? Math.round(uptime.value - ended) : -1
+    const hasFailed: boolean = own.length > 0 && (state === 'failed' || state === 'restarting')
+    const end: number = deadline.today() - Math.max(0, seconds) * 1000
+    const lines = hasFailed ? await readUnitLog(unit, true, probes, deadline) : []
+    const error = findLastError(lines, end - 5_000, end)?.text
+    if (own.length > 0 || state === 'failed')
+      found.push({
+        unit,
+        state,
+        ...(seconds >= 0 && { seconds }),
+        ...(error && { error }),
+        ...(isDisabled && { isDisabled }),
+        ports: own,
+      })
+  }
+  return found
+}
+
+/** The usual names in /etc for the settings of a service. */
+export function nameSettings(unit: string): string[] {
+  const name = unit.replace(/(?:-server)?(?:@.*)?\.service$/, '')
+  return [name, `${name}.conf`]
+}
+
+export function namesPort(command: string, settings: readonly string[], port: number): boolean {
+  const asValue = new RegExp(`[\\s:="']${port}(?![\\w.:-])`)
+  return (
+    new RegExp(`(?::|port[ =]|-p )${port}(?![\\w.:-])`).test(command) ||
+    settings.some(line => asValue.test(line))
+  )
+}
+
+/** Keys, and files that no program reads. */
+const skipped = /key|secret|passw|available|\.(?:example|pem|crt|bak|old|orig|rpm\w+|dpkg-\w+)$|~$/i
+/** The same, unless it is a file such as ssl.conf, or sites-enabled/shop.example.com. */
+const doubtful = /cert|ssl|example/i
+const enabled = /\.(?:conf|cfg)$|-enabled\/[^/]*$/
+/** nginx allows several directives on a line. */
+const listening = /(?:^|[;{])[ \t]{0,40}"?[\w-]{0,20}(?:bind|listen|(?<![a-z])port)\b[^;\n]{0,200}/gim
+const comments = /#.*|^[ \t]{0,40};.*/gm
+
+/** The lines that say where to listen, in these files and folders. */
+export async function readSettings(paths: readonly string[], probes: Asking): Promise<string[]> {
+  const [queue, lines]: [string[], string[][]] = [[...paths], []]
+  for (const [at, path] of queue.entries()) {
+    if (at >= fileLimit) break
+    const text = await readTextFile(path, byteLimit, probes)
+    if (text.ok) lines.push(text.value.replace(comments, '').match(listening) ?? [])
+    else
+      for (const name of await listNames(path, nameLimit, probes))
+        if (!skipped.test(name) && (!doubtful.test(name) || enabled.test(`${path}/${name}`)))
+          queue.push(`${path}/${name}`)
+  }
+  return lines.flat()
+}

@@ -1,0 +1,14 @@
+import { fix, type Hint } from '#core/action.ts'
+import { install, type Tool, writeFor } from '#core/systems.ts'
+import type { Probes } from '../probes.ts'
+
+/** The command that installs a program on this host. */
+export async function installCommand(program: Tool, probes: Pick<Probes, 'thisHost'>): Promise<string> {
+  const { family } = await probes.thisHost()
+  return writeFor(family, install(program))
+}
+
+/** The hint for a program that is not installed. */
+export async function adviseInstall(program: Tool, probes: Pick<Probes, 'thisHost'>): Promise<Hint> {
+  return [fix('Install it', await installCommand(program, probes))]
+}

@@ -1,0 +1,107 @@
+import type { Deadline } from '@lvs/plugin'
+import { look } from '#core/action.ts'
+import { admitMessage } from '#parsers/foreign/admit.ts'
+import { type FouPort, parseFouPorts } from '#parsers/host/fou-port.ts'
+import type { Interface } from '#parsers/host/interface.ts'
+import { parseInterfaces } from '#parsers/host/parse-interfaces.ts'
+import {
+  type DefaultRoute,
+  parseDefaultRoutes,
+  parseRouteGet,
+  parseRouteMatch,
+  type Route,
+  type RouteEntry,
+} from '#parsers/host/route.ts'
+import { noteGap } from '../gaps.ts'
+import { failure, type Outcome, success } from '../outcome.ts'
+import type { Probes } from '../probes.ts'
+import { adviseInstall } from './install-command.ts'
+import { readOutput } from './program-output.ts'
+
+type Asking = Pick<Probes, 'command' | 'thisHost' | 'noteGap'>
+
+/** All interfaces of this network namespace with their addresses. Needs no privilege. */
+export async function readInterfaces(
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Outcome<readonly Interface[]>> {
+  return askIp(['-j', '-d', 'address', 'show'], parseInterfaces, probes, deadline)
+}
+
+/** The route to an address; `unreachable` without a route. */
+export async function readRoute(
+  address: string,
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Outcome<Route>> {
+  return askIp(['-j', 'route', 'get', address], parseRouteGet, probes, deadline)
+}
+
+/** The entry of the routing table that leads to an address; `unreachable` without one. */
+export async function matchRoute(
+  address: string,
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Outcome<RouteEntry>> {
+  return askIp(['-j', 'route', 'get', 'fibmatch', address], parseRouteMatch, probes, deadline)
+}
+
+/** The default routes of one family, the preferred one first. */
+export async function readDefaultRoutes(
+  family: 4 | 6,
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Outcome<readonly DefaultRoute[]>> {
+  return askIp([`-${family}`, '-j', 'route', 'show', 'default'], parseDefaultRoutes, probes, deadline)
+}
+
+/** The ports for GUE. Needs no privilege. */
+export async function readFouPorts(probes: Asking, deadline: Deadline): Promise<Outcome<readonly FouPort[]>> {
+  const read = await runIp(['-j', 'fou', 'show'], parseFouPorts, probes, deadline)
+  if (read.ok) return read
+  // Without the module fou, the kernel does not know the question.
+  if (read.kind === 'unreachable' && read.text.includes('No such file or directory')) return success([])
+  return noteGap('the ports for GUE', read, probes)
+}
+
+/** Runs ip of iproute2. `parse` returns undefined if the output has an unknown format. */
+export async function askIp<T>(
+  argv: readonly string[],
+  parse: (stdout: string) => T | undefined,
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Outcome<T>> {
+  const read = await runIp(argv, parse, probes, deadline)
+  // "No route" is an answer to `route get`.
+  if (read.ok || (read.kind === 'unreachable' && argv.includes('get'))) return read
+  const isRouting: boolean = argv.includes('route') || argv.includes('rule')
+  const subject = isRouting ? 'routes' : argv.includes('neigh') ? 'neighbours' : 'interfaces'
+  return noteGap(`the ${subject}`, read, probes)
+}
+
+async function runIp<T>(
+  argv: readonly string[],
+  parse: (stdout: string) => T | undefined,
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Outcome<T>> {
+  const command = `ip ${argv.join(' ')}`
+  const answer = await probes.command('ip', argv, deadline)
+  if (!answer.ok) {
+    if (answer.kind !== 'missing') return answer
+    return { ...answer, hint: await adviseInstall('ip', probes) }
+  }
+  const output = readOutput(command, answer.value)
+  // The kernel has no route, or one of the types unreachable, blackhole or prohibit.
+  if (!output.ok && answer.value.stderr.startsWith('RTNETLINK answers'))
+    return { ...output, kind: 'unreachable' }
+  if (!output.ok) return output
+  const value = parse(output.value)
+  if (value !== undefined) return success(value)
+  const hint = [look('Check the version of iproute2, expected 5.0 or later', 'ip -V')]
+  return failure(
+    'malformed',
+    `the output of ${command} has an unknown format: ${admitMessage(output.value)}`,
+    hint,
+  )
+}

@@ -1,0 +1,64 @@
+import type { Deadline } from '@lvs/plugin'
+import { formats } from '#parsers/host/formats.ts'
+import {
+  parseDaemons,
+  parseThresholds,
+  parseTimeouts,
+  type RunningDaemon,
+  type TableThresholds,
+} from '#parsers/ipvs/limits.ts'
+import { noteGap } from '../gaps.ts'
+import type { Outcome } from '../outcome.ts'
+import type { Probes } from '../probes.ts'
+import { runPrivileged } from './privileged.ts'
+import { understandOutput } from './sources.ts'
+
+/** Limits and settings of IPVS that only ipvsadm shows, and only to root. Each is undefined if it cannot be read. */
+export interface IpvsLimits {
+  /** Seconds without a packet after which IPVS forgets a TCP connection. */
+  readonly idleSeconds?: number
+  readonly daemons?: readonly RunningDaemon[]
+}
+
+const questions = {
+  timeouts: ['-L', '--timeout'],
+  thresholds: ['-Ln', '--thresholds'],
+  syncDaemons: ['-L', '--daemon'],
+} as const
+
+export type Question = keyof typeof questions
+
+/**
+ * The whole output of ipvsadm. The caller notes a failure as a gap, because it knows whether a missing permission matters.
+ * @param enter the words before ipvsadm that lead into another network namespace
+ */
+export async function askLimits(
+  question: Question,
+  enter: readonly string[],
+  probes: Pick<Probes, 'command' | 'findProgram' | 'thisHost'>,
+  deadline: Deadline,
+): Promise<Outcome<string>> {
+  const words = [...enter, 'ipvsadm', ...questions[question]]
+  const answer = await runPrivileged(words[0] ?? '', words.slice(1), probes, deadline)
+  return understandOutput(words, answer, formats[question], {})
+}
+
+export async function readIpvsLimits(
+  withDaemons: boolean,
+  probes: Pick<Probes, 'command' | 'findProgram' | 'thisHost' | 'noteGap'>,
+  deadline: Deadline,
+): Promise<IpvsLimits & { readonly thresholds?: TableThresholds }> {
+  const ask = async <T>(question: Question, parse: (text: string) => T | undefined) => {
+    const output = await askLimits(question, [], probes, deadline)
+    if (output.ok) return parse(output.value)
+    // The check asks because of --firewall, and reports this permission with the packet filter.
+    if (output.kind !== 'denied') noteGap(formats[question].subject, output, probes)
+    return undefined
+  }
+  const [idleSeconds, thresholds, daemons] = await Promise.all([
+    ask('timeouts', text => parseTimeouts(text)?.tcp),
+    ask('thresholds', parseThresholds),
+    withDaemons ? ask('syncDaemons', parseDaemons) : undefined,
+  ])
+  return { idleSeconds, thresholds, daemons }
+}

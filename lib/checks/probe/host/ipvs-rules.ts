@@ -1,0 +1,155 @@
+import { type Deadline, remaining, withinSeconds } from '@lvs/plugin'
+import { quote } from '@lvs/plugin/text'
+import { fix } from '#core/action.ts'
+import { unique } from '#core/lists.ts'
+import { formatService } from '#core/service.ts'
+import { rulesFiles } from '#core/systems.ts'
+import { parseEnvironmentFile } from '#parsers/host/service-unit.ts'
+import { parseServices } from '#parsers/host/services.ts'
+import {
+  isRulesFile,
+  isScript,
+  LookupError,
+  parseRulesFile,
+  type Rules,
+  type RulesHost,
+} from '#parsers/ipvs/rules-file.ts'
+import type { TableService } from '#parsers/ipvs/table.ts'
+import { toModel, toVirtualServer } from '#parsers/ipvs/virtual-servers.ts'
+import type { Model, VirtualServer } from '#parsers/keepalived/model.ts'
+import type { ConfigFiles } from '#parsers/keepalived/sources.ts'
+import { type Failure, failure, type Outcome, success, valueIfOk } from '../outcome.ts'
+import type { Probes } from '../probes.ts'
+import { listNames, readTextFile } from './text-file.ts'
+
+type RulesProbes = Pick<Probes, 'readFile' | 'describeFile' | 'listFolder' | 'resolve'>
+
+export interface RulesText {
+  readonly path: string
+  readonly text: string
+}
+
+export interface RulesFile extends Omit<Rules, 'services'> {
+  readonly path: string
+  /** If the file is not complete, only those that the table lacks: for the others, the table is the better source. */
+  readonly virtualServers: readonly VirtualServer[]
+}
+
+const fileLimit: number = 16_000_000
+const maxHostNames: number = 1_000
+const maxLookupSeconds: number = 2
+
+/** The file that `--config` names. undefined unless it is a rules file. */
+export function findRulesText({ sources: { main } }: ConfigFiles): RulesText | undefined {
+  const [file] = main
+  const text: string = Buffer.from(file?.text ?? '', 'latin1').toString()
+  return file !== undefined && isRulesFile(text) ? { path: file.path, text } : undefined
+}
+
+/** @param live the entries of the kernel's table */
+export async function readRules(
+  { path, text }: RulesText,
+  live: readonly TableService[],
+  probes: RulesProbes,
+  deadline: Deadline,
+): Promise<RulesFile> {
+  const byShell: boolean = isScript(path, text) && !Object.values<string>(rulesFiles).includes(path)
+  const schedulers: string[] = unique(live.map(({ scheduler }) => scheduler))
+  const parse = (host: RulesHost): Rules => parseRulesFile(text, { ...host, schedulers }, byShell)
+  // The first pass collects the names. Most files have none.
+  const [hosts, ports] = [new Set<string>(), new Set<string>()]
+  const first: Rules = parse({
+    findHost: name => hosts.add(name) && '192.0.2.1',
+    findPort: name => ports.add(name) && 1,
+  })
+  const { services, ...rules } =
+    hosts.size + ports.size === 0 ? first : parse(await lookUp(hosts, probes, deadline))
+  const skipped = new Set(rules.isComplete ? [] : live.map(({ service }) => formatService(service)))
+  const virtualServers: VirtualServer[] = services
+    .filter(({ service }) => !skipped.has(formatService(service)))
+    .map(each => toVirtualServer(each, 'rules file', path))
+  return { ...rules, path, virtualServers }
+}
+
+/** For checks that only need the addresses of a rules file. check_ipvs_drift reports whether ipvsadm can load it. */
+export async function readRulesModel(
+  files: ConfigFiles,
+  probes: RulesProbes,
+  deadline: Deadline,
+): Promise<Outcome<Model> | undefined> {
+  const found: RulesText | undefined = findRulesText(files)
+  const rules: RulesFile | undefined = found && (await readRules(found, [], probes, deadline))
+  return rules && (explainIncomplete(rules) ?? success(toModel(rules.virtualServers)))
+}
+
+/** Reads /etc/services, and resolves the host names. A slow name server leaves most of the time to the check. */
+async function lookUp(
+  hosts: ReadonlySet<string>,
+  probes: RulesProbes,
+  deadline: Deadline,
+): Promise<RulesHost> {
+  const services: Outcome<string> = await readTextFile('/etc/services', fileLimit, probes)
+  const ports: ReadonlyMap<string, number> = parseServices(valueIfOk(services) ?? '')
+  const soon: Deadline = withinSeconds(
+    Math.min(maxLookupSeconds, Math.ceil(remaining(deadline) / 500) / 10),
+    deadline,
+  )
+  const names: string[] = [...hosts].slice(0, maxHostNames)
+  const answers = new Map(
+    await Promise.all(names.map(async name => [name, await probes.resolve(name, 4, soon)] as const)),
+  )
+  return {
+    findPort(name, protocol) {
+      if (!services.ok) throw new LookupError(`cannot look up the port ${quote(name)}: ${services.text}`)
+      return ports.get(`${name}/${protocol.toLowerCase()}`)
+    },
+    findHost(name) {
+      const answer =
+        answers.get(name) ?? failure('unresolved', `the file has more than ${maxHostNames} host names`)
+      const [address, another] = new Set(valueIfOk(answer) ?? [])
+      if (address !== undefined && another === undefined) return address
+      // ipvsadm takes the first address, and a name server may change their order with each answer.
+      throw new LookupError(
+        `cannot resolve ${quote(name)}: ${answer.ok ? 'it has several addresses' : answer.text}`,
+      )
+    },
+  }
+}
+
+/** Why the virtual servers of a file are not all known. undefined if they are. */
+export function explainIncomplete({ path, problems, isComplete }: RulesFile): Failure | undefined {
+  const problem = isComplete ? undefined : problems.at(-1)
+  return (
+    problem &&
+    failure('malformed', `${path}:${problem.line}: ${problem.text}`, [
+      fix(`Correct line ${problem.line} of ${path}`),
+    ])
+  )
+}
+
+/** The rules file that this host loads at its boot. undefined if it loads none. */
+export async function readBootRules(
+  live: readonly TableService[],
+  probes: RulesProbes,
+  deadline: Deadline,
+): Promise<Outcome<RulesFile> | undefined> {
+  const path: string | undefined = await findBootRules(probes)
+  if (path === undefined) return undefined
+  const text: Outcome<string> = await readTextFile(path, fileLimit, probes)
+  if (text.ok) return success(await readRules({ path, text: text.value }, live, probes, deadline))
+  return text.kind === 'missing' ? undefined : text
+}
+
+/** Red Hat has a unit. Debian has an init script, and from 13 on a unit too. Both do nothing without AUTO="true". */
+async function findBootRules(probes: RulesProbes): Promise<string | undefined> {
+  const exists = async (path: string): Promise<boolean> => (await probes.describeFile(path)).ok
+  const isEnabled: boolean = await exists('/etc/systemd/system/multi-user.target.wants/ipvsadm.service')
+  const defaults: Outcome<string> = await readTextFile('/etc/default/ipvsadm', 65_536, probes)
+  if (!defaults.ok) return isEnabled ? rulesFiles.redHat : undefined
+  if (parseEnvironmentFile(defaults.value).get('AUTO') !== 'true') return undefined
+  if (await exists('/usr/lib/systemd/system/ipvsadm.service'))
+    return isEnabled ? rulesFiles.debian : undefined
+  const links = await listNames('/etc/rc3.d', 10_000, probes)
+  const isDisabled: boolean = links.some(name => /^K\d\dipvsadm$/.test(name))
+  return isDisabled ? undefined : rulesFiles.debian
+}

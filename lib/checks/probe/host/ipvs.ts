@@ -1,0 +1,200 @@
+import type { Deadline } from '@lvs/plugin'
+import { decodeSavedText } from '@lvs/plugin/text'
+import { elsewhere, fix, look } from '#core/action.ts'
+import { formats } from '#parsers/host/formats.ts'
+import { type Connection, parseConnections } from '#parsers/ipvs/connections.ts'
+import { parseServiceCounters, type ServiceCounters } from '#parsers/ipvs/counters.ts'
+import { parseTable } from '#parsers/ipvs/parse-table.ts'
+import { removePasted } from '#parsers/ipvs/pasted.ts'
+import { type Forwarded, parseProcessorStatistics, parseStatistics } from '#parsers/ipvs/statistics.ts'
+import type { Table } from '#parsers/ipvs/table.ts'
+import { type Failure, failure, type Outcome, success } from '../outcome.ts'
+import type { Probes } from '../probes.ts'
+import { adviseInstall } from './install-command.ts'
+import { runPrivileged } from './privileged.ts'
+import { readOutput } from './program-output.ts'
+import { netFolder, readKernelFileStart } from './sources.ts'
+import { parseTextFile, readTextOrEmpty } from './text-file.ts'
+
+type Asking = Pick<Probes, 'command' | 'findProgram' | 'readFile' | 'thisHost'>
+
+/** The IPVS table and its source. Persistence timeouts are jiffies in /proc, and seconds in other sources. */
+export interface FoundTable {
+  readonly table: Table
+  /** `/proc/30/net/ip_vs`, `ipvsadm -Sn`, or the path of a file. */
+  readonly from: string
+}
+
+/** Ten times the size of a table with 65,536 real servers. */
+const tableLimit = 64 * 1024 * 1024
+/** If the table changes while it is read, a virtual server may be missing or appear twice. */
+const attemptLimit = 5
+/** At most the length of the shortest line of a virtual server: `FWM  00000001 rr` with its line end. */
+const shortPiece = 16
+
+/** Reads a saved table. An incomplete table is a failure of kind `malformed`. */
+export async function readSavedTable(path: string, probes: Asking): Promise<Outcome<FoundTable>> {
+  const content = await probes.readFile(path, tableLimit)
+  if (!content.ok) {
+    const hint = content.hint ?? [elsewhere(fix('Save a table on the director', 'cp /proc/net/ip_vs FILE'))]
+    return failure(content.kind, content.text, hint)
+  }
+  return readText(removePasted(decodeSavedText(content.value)), path)
+}
+
+/** The table in /proc, or `no-module` if the kernel has no IPVS table. */
+export type ProcAnswer = Outcome<FoundTable | 'no-module'>
+
+/**
+ * Reads the table in /proc, which every user may read. `pid` selects the network namespace of a process instead of our
+ * own. The kernel returns the table in pieces, and it may change between them, so it is read until two readings agree.
+ *
+ * If another network namespace uses IPVS too, the kernel skips virtual servers at the beginning of a piece: it continues by
+ * their number in this namespace, but has counted those of all namespaces (ip_vs_info_array and ip_vs_info_seq_next in
+ * net/netfilter/ipvs/ip_vs_ctl.c, seq_read_iter in fs/seq_file.c). With a piece for each virtual server, none is skipped.
+ * That is slow, so the first reading uses normal pieces. If it skips nothing, the second reading agrees.
+ */
+export async function readProcTable(
+  pid: number | undefined,
+  probes: Pick<Probes, 'readFile'>,
+): Promise<ProcAnswer> {
+  const net = netFolder(pid)
+  const path = `${net}/ip_vs`
+  let text = ''
+  let before: string | undefined
+  for (let attempt = 1; attempt <= attemptLimit; attempt++) {
+    const content = await probes.readFile(path, tableLimit, attempt === 1 ? undefined : shortPiece)
+    if (!content.ok) return content.kind === 'missing' ? explainMissing(net, content, probes) : content
+    text = content.value.toString('latin1')
+    const shape = shapeOf(text)
+    if (shape === before) break
+    before = shape
+  }
+  return readText(text, path, 'proc')
+}
+
+/** The total counters of IPVS, in the network namespace of a process or in our own. Every user may read them. */
+export async function readStatistics(
+  pid: number | undefined,
+  probes: Pick<Probes, 'readFile'>,
+): Promise<Outcome<Forwarded>> {
+  const path = `${netFolder(pid)}/ip_vs_stats`
+  return parseTextFile(path, 65_536, parseStatistics, probes)
+}
+
+/** The same at this very moment: the kernel only renews the totals every two seconds. `ipvsadm -Z` does not reset these. */
+export async function readLiveStatistics(
+  pid: number | undefined,
+  probes: Pick<Probes, 'readFile'>,
+): Promise<Outcome<Forwarded>> {
+  const path = `${netFolder(pid)}/ip_vs_stats_percpu`
+  return parseTextFile(path, 1_000_000, parseProcessorStatistics, probes)
+}
+
+/**
+ * The counters of each virtual server. Only ipvsadm shows them, and only to root.
+ * @param enter the words before ipvsadm that lead into another network namespace
+ */
+export async function askCounters(
+  enter: readonly string[],
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Outcome<ReadonlyMap<string, ServiceCounters>>> {
+  const words: string[] = [...enter, 'ipvsadm', '-Ln', '--stats', '--exact']
+  const output = await runIpvsadm(words, probes, deadline)
+  if (!output.ok) return output
+  const counters = parseServiceCounters(output.value)
+  if (counters !== undefined) return success(counters)
+  const hint = [look('Run it by hand', words.join(' '))]
+  return failure('malformed', 'the output of ipvsadm --stats has an unknown format', hint)
+}
+
+/** Several thousand connections: the kernel sorts them by a hash, so the first ones are a fair sample. */
+const sampleSize = 512 * 1024
+
+/**
+ * TCP connections that this director forwards: all of them, or a sample. Every user may read them.
+ * @param origin `SYNC`: instead, those that the other director forwards. The sync daemons copy them
+ */
+export async function readConnections(
+  pid: number | undefined,
+  probes: Pick<Probes, 'readFileStart'>,
+  origin?: 'SYNC',
+): Promise<Outcome<readonly Connection[]>> {
+  const path = `${netFolder(pid)}/ip_vs_conn_sync`
+  const content = await readKernelFileStart(path, sampleSize, formats.connections, probes)
+  return content.ok ? success(parseConnections(content.value, origin)) : content
+}
+
+/**
+ * The table without what always changes: its numbers of connections, and since Linux 7.1 also the size of the table of
+ * connections, which grows and shrinks with them.
+ */
+function shapeOf(text: string): string {
+  return text.replace(/\(size=\d+\)/, '').replace(/(?<![ \t])[ \t]+-?\d+[ \t]+-?\d+[ \t]*$/gm, '')
+}
+
+/** Either the kernel has no ip_vs, or this user cannot see anything in the folder. */
+async function explainMissing(
+  net: string,
+  problem: Failure,
+  probes: Pick<Probes, 'readFile'>,
+): Promise<ProcAnswer> {
+  const other = await probes.readFile(`${net}/dev`, tableLimit)
+  if (other.ok) return success('no-module')
+  const hint = [look('Check how /proc is mounted', 'grep proc /proc/mounts')]
+  return failure('missing', `${problem.text}, and ${net}/dev cannot be read either`, problem.hint ?? hint)
+}
+
+/**
+ * Reads the table with `ipvsadm -Sn`, which also shows the tunnels, scheduler flags and persistence engines. Use it only if
+ * /proc contains a table: ipvsadm loads the module, which would hide that it was missing.
+ * @param enter the words before ipvsadm that lead into another network namespace
+ */
+export async function askIpvsadm(
+  enter: readonly string[],
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Outcome<FoundTable>> {
+  const words = [...enter, 'ipvsadm', '-Sn']
+  const output = await runIpvsadm(words, probes, deadline)
+  return output.ok ? readText(output.value, words.join(' '), 'save') : output
+}
+
+async function runIpvsadm(
+  [program = '', ...argv]: readonly string[],
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Outcome<string>> {
+  const answer = await runPrivileged(program, argv, probes, deadline)
+  if (!answer.ok && answer.kind === 'missing') {
+    return failure('missing', answer.text, await adviseInstall('ipvsadm', probes))
+  }
+  return answer.ok ? readOutput('ipvsadm', answer.value) : answer
+}
+
+function readText(text: string, from: string, source?: Table['source']): Outcome<FoundTable> {
+  const { table, problem } = parseTable(text, source)
+  if (table !== undefined) return success({ table, from })
+  const place = problem.line === undefined ? from : `${from}:${problem.line}`
+  return failure('malformed', `${place}: ${problem.text}`, problem.hint)
+}
+
+/**
+ * Jiffies per second of the running kernel: CONFIG_HZ in its build configuration. undefined if that cannot be read.
+ * `getconf CLK_TCK` shows another value.
+ */
+export async function readJiffiesRate(probes: Asking): Promise<number | undefined> {
+  const name = (await readTextOrEmpty('/proc/sys/kernel/osrelease', 1_000, probes)).trim()
+  if (!/^[\w.+~-]{1,200}$/.test(name)) return undefined
+  for (const path of [
+    `/boot/config-${name}`,
+    `/lib/modules/${name}/config`,
+    `/usr/lib/modules/${name}/config`,
+  ]) {
+    const text = await readTextOrEmpty(path, 4 * 1024 * 1024, probes)
+    const [, digits] = /^CONFIG_HZ=(\d{2,4})$/m.exec(text) ?? []
+    if (digits !== undefined) return Number(digits)
+  }
+  return undefined
+}

@@ -1,0 +1,290 @@
+import { dirname, resolve } from 'node:path'
+import type { Deadline } from '@lvs/plugin'
+import { quote } from '@lvs/plugin/text'
+import { fix, orElse } from '#core/action.ts'
+import { keepalivedUnit } from '#core/systems.ts'
+import type { ConfigFiles } from '#parsers/keepalived/sources.ts'
+import type { Storing } from '../files/stored-file.ts'
+import { failure, type Outcome, success, valueIfOk } from '../outcome.ts'
+import type { Probes } from '../probes.ts'
+import { readShared } from '../share.ts'
+import { matchContainerFile } from './container.ts'
+import { findKeepalived, type KeepalivedReading } from './keepalived.ts'
+import { explainSeveral, explainTwoFiles, hidesOwnKeepalived, isOwnExpected } from './keepalived-choice.ts'
+import { findDefaultConfig, findFileOf } from './keepalived-file.ts'
+import { guessManager, type Manager, readManager } from './keepalived-manager.ts'
+import { type ConfigRequest, recallKeepalived, rememberKeepalived } from './keepalived-memory.ts'
+import { asContained, relate } from './keepalived-owner.ts'
+import type { Names } from './keepalived-pid-files.ts'
+import type { Keepalived } from './keepalived-process.ts'
+import { listPrograms } from './keepalived-programs.ts'
+import { readServiceOptions, type ServiceOptions, startsAtBoot } from './keepalived-service.ts'
+import { isSameFile, isStartedByRoot } from './processes.ts'
+
+type Asking = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
+type Recalling = Asking & Storing
+
+/** The keepalived.conf of this host. The file may not exist. Plain JSON. */
+export interface ConfigLocation {
+  readonly path: string
+  /** Where the check reads it: `path`, or a path in `/proc/PID/root` for a container. */
+  readonly source: string
+  /** undefined for the default of keepalived: the name of this host. */
+  readonly configId: string | undefined
+  /** -s of keepalived, which replaces net_namespace of the file. */
+  readonly namespace: string | undefined
+  /** Where the path comes from: the request, the running keepalived, the options of its service, or none of them. */
+  readonly origin: 'request' | 'process' | 'service' | 'default'
+  /** Only for a given path: the file that keepalived or its service uses instead. */
+  readonly other?: string
+  /** It uses this file if the origin is `process`. Otherwise it may use another one. */
+  readonly running: Keepalived | undefined
+  /** The paths that may lead to the program of the running keepalived. Its version decides how to read the file. */
+  readonly programs?: readonly string[]
+  /** `path` is that in the running container. */
+  readonly isInside?: true
+  /** The file is in a container that does not run. The host may have another one with this path. */
+  readonly isGone?: true
+  /** `/proc/PID/root` if the paths in this file are those of a container. */
+  readonly root?: string
+  /** No keepalived uses this file, so `root` is only a guess. */
+  readonly isDraft?: true
+  /** Of the keepalived that runs with this file, or did so last. undefined for keepalived.service. */
+  readonly manager?: Manager
+  /** keepalived.service would not start keepalived with this file. */
+  readonly isExtra?: boolean
+}
+
+/** The files of this host's own keepalived. */
+interface Host {
+  readonly service: ServiceOptions | undefined
+  readonly usual: string
+  readonly ofService: string
+}
+
+/**
+ * Finds the file and the id that keepalived uses on this host. Given values come first, then those of the running keepalived,
+ * then those of its service. It fails if keepalived runs, but its file is unknown.
+ */
+export function locateConfig(
+  request: ConfigRequest,
+  probes: Recalling & Pick<Probes, 'share'>,
+): Promise<Outcome<ConfigLocation>> {
+  const { config, configId, pidFile } = request
+  return readShared(
+    JSON.stringify(['location', config, configId, pidFile]),
+    () => locate(request, probes),
+    probes,
+  )
+}
+
+/** Locates the configuration that the options of a check name. */
+export function locateByOptions(
+  {
+    config,
+    'config-id': configId,
+    'pid-file': pidFile,
+  }: Readonly<Record<'config' | 'config-id' | 'pid-file', string | undefined>>,
+  probes: Recalling,
+): Promise<Outcome<ConfigLocation>> {
+  return locateConfig({ config, configId, pidFile }, probes)
+}
+
+async function locate(request: ConfigRequest, probes: Recalling): Promise<Outcome<ConfigLocation>> {
+  const { config, configId, pidFile } = request
+  const [service, usual] = await Promise.all([readServiceOptions(probes), findDefaultConfig(probes)])
+  const host = { service, usual, ofService: service?.config ?? usual }
+  const reading = await findKeepalived({ pidFile, config, configId, preferred: host.ofService }, probes)
+  const { running, apart } = valueIfOk(reading) ?? {}
+  if (running === undefined || !(await isStartedByRoot(running.parent.pid, probes))) {
+    const location = await locateStopped(request, host, running, probes)
+    // A new file for the only keepalived of this host names the scripts of its container.
+    const isDraft = location.isExtra && location.manager === undefined && apart?.contained
+    if (!isDraft || apart.network !== 'same') return success(location)
+    return success({ ...location, isDraft, root: apart.root, programs: await listPrograms(apart, probes) })
+  }
+  const isOwner = config === undefined || (await relate(running, { config }, probes)) === 'owner'
+  const several = isOwner ? await explainSeveral(running, configId, usual, probes) : undefined
+  if (several !== undefined) return several
+  const isChosen = config !== undefined || pidFile !== undefined
+  if (!isChosen && (await hidesOwnKeepalived(running, host.ofService, probes))) {
+    if (await isOwnExpected(running, probes))
+      return success(await locateStopped(request, host, undefined, probes))
+    if (!running.contained) return explainTwoFiles(running, host.ofService)
+  }
+  return locateRunning(request, host, running, probes)
+}
+
+/** Reads a located file and its includes. */
+export async function readLocated(
+  { path, source, configId, programs, isGone }: ConfigLocation,
+  probes: Pick<Probes, 'configFiles'>,
+  deadline: Deadline,
+  reader: string | readonly string[] | undefined = programs,
+): Promise<Outcome<ConfigFiles>> {
+  if (!isGone) return probes.configFiles(source, configId, deadline, reader)
+  return failure(
+    'denied',
+    `cannot read ${quote(path)}: it is in the container of keepalived, which is not running`,
+    [fix('Start the container'), orElse(fix('Name the file on this host with --config FILE'))],
+  )
+}
+
+async function locateRunning(
+  request: ConfigRequest,
+  host: Host,
+  running: Keepalived,
+  probes: Recalling,
+): Promise<Outcome<ConfigLocation>> {
+  const { config, configId } = request
+  const { usual, ofService } = host
+  const container = asContained(running)
+  const match =
+    container && config !== undefined ? await matchContainerFile(config, container, probes) : 'other'
+  const used = typeof match === 'string' ? await findFileOf(running, usual, probes) : success(match)
+  const isUsed =
+    used.ok &&
+    (typeof match !== 'string' || (await isSameFile(config ?? used.value.source, used.value.source, probes)))
+  if (config !== undefined && !isUsed)
+    return success(await locateBeside({ ...request, config }, host, running, probes))
+  if (!used.ok) return used
+  const path = config ?? used.value.path
+  const found = await readManager(running, probes)
+  const manager = found && { ...found, isCopied: used.value.isCopied }
+  const isInside = path === used.value.path ? used.value.isInside : undefined
+  const { namespace } = running.arguments
+  for (const key of new Set([config, path])) {
+    // The option -s alone does not make a file the usual one of this host.
+    const known = { path, isInside, manager, namespace: key === undefined ? undefined : namespace }
+    await rememberKeepalived({ ...request, config: key }, known, probes)
+  }
+  return success({
+    path,
+    source: container === undefined ? path : used.value.source,
+    origin: config === undefined ? 'process' : 'request',
+    running,
+    configId: configId ?? running.arguments.configId,
+    namespace,
+    programs: await listPrograms(running, probes),
+    root: running.root,
+    isInside,
+    manager,
+    isExtra: !(await isSameFile(path, ofService, probes)),
+  })
+}
+
+/** A keepalived runs, but with another file than the requested one. */
+async function locateBeside(
+  request: ConfigRequest & { readonly config: string },
+  host: Host,
+  running: Keepalived,
+  probes: Recalling,
+): Promise<ConfigLocation> {
+  const stopped = await locateStopped(request, host, undefined, probes)
+  // This file had a keepalived of its own, which has ended.
+  if (stopped.isExtra && (stopped.manager ?? stopped.namespace) !== undefined) return stopped
+  const { config: path, configId } = request
+  const used = await findFileOf(running, host.usual, probes)
+  return {
+    path,
+    source: path,
+    origin: 'request',
+    configId,
+    namespace: undefined,
+    running,
+    programs: await listPrograms(running, probes),
+    other: valueIfOk(used)?.path,
+    isExtra: stopped.isExtra,
+  }
+}
+
+/** @param running a process whose arguments do not count */
+async function locateStopped(
+  request: ConfigRequest,
+  { service, ofService }: Host,
+  running: Keepalived | undefined,
+  probes: Recalling,
+): Promise<ConfigLocation> {
+  const { config, configId } = request
+  const recalled = await recallKeepalived(request, probes)
+  const known =
+    config === undefined && recalled && (await isOwnExpected(undefined, probes)) ? undefined : recalled
+  const path = config ?? known?.path ?? ofService
+  const isExtra = !(await isSameFile(path, ofService, probes))
+  const options = isExtra ? undefined : service
+  const isNamed = known !== undefined || service?.config !== undefined
+  const manager = known?.manager ?? (await guessManager(path, probes))
+  return {
+    path,
+    source: path,
+    origin: config !== undefined ? 'request' : isNamed ? 'service' : 'default',
+    running,
+    configId: configId ?? options?.configId,
+    namespace: options?.namespace ?? known?.namespace,
+    other: isExtra && config !== undefined && manager === undefined ? ofService : undefined,
+    manager,
+    isExtra,
+    isGone: config === undefined ? known?.isInside : undefined,
+    // The program of the host says nothing about a container.
+    programs: manager?.isContainer ? [] : undefined,
+  }
+}
+
+/** The keywords of keepalived.conf that set its keepalived apart from others. */
+export interface Settings {
+  readonly netNamespace?: string | undefined
+  readonly instance?: string | undefined
+}
+
+function namesOf(location: ConfigLocation, settings: Settings | undefined): Names {
+  return { namespace: location.namespace ?? settings?.netNamespace, instance: settings?.instance }
+}
+
+/** The keepalived that belongs to a located file. */
+export async function findKeepalivedOf(
+  location: ConfigLocation,
+  pidFile: string | undefined,
+  settings: Settings | undefined,
+  probes: Asking,
+): Promise<Outcome<KeepalivedReading>> {
+  const { path, origin, running, configId, manager, isExtra } = location
+  if (origin === 'process') return success({ running, leftBehind: undefined, elsewhere: [] })
+  const isApart = isExtra && manager !== undefined
+  return findKeepalived({ pidFile, config: path, configId, isApart, ...namesOf(location, settings) }, probes)
+}
+
+/** How to reach the keepalived of a located file; undefined for a plain keepalived.service. */
+export function findManager(
+  location: ConfigLocation,
+  settings: Settings | undefined,
+  running: Keepalived | undefined,
+): Manager | undefined {
+  const { path, configId, manager, isExtra } = location
+  const named = namesOf(location, settings)
+  const names = [running?.namespace ?? named.namespace, running?.instance ?? named.instance]
+  const instance = names.filter(Boolean).join('_') || undefined
+  const config = location.origin === 'request' ? path : undefined
+  const folder = manager?.isContainer && !location.isGone ? findFolder(location) : undefined
+  if (manager !== undefined) return { ...manager, instance, config, folder }
+  if (instance === undefined) return undefined
+  if (!isExtra) return { unit: keepalivedUnit, instance }
+  const options = Object.entries({ '-f': resolve(path), '-i': configId, '-s': location.namespace })
+  const words = [
+    'keepalived',
+    ...options.flatMap(([option, value]) => (value === undefined ? [] : [option, value])),
+  ]
+  return { words, instance, config, pid: running?.parent.pid }
+}
+
+function findFolder({ path, source, isInside }: ConfigLocation): string {
+  return dirname(isInside ? source : resolve(path))
+}
+
+/** The file that the service would load at the next boot, if it exists and differs from that of the running keepalived. */
+export async function findConfigAtBoot(path: string, probes: Asking): Promise<string | undefined> {
+  const service = (await startsAtBoot(probes)) ? await readServiceOptions(probes) : undefined
+  if (service === undefined) return undefined
+  const file = service.config ?? (await findDefaultConfig(probes))
+  const about = await probes.describeFile(file)
+  return about.ok && about.value.size > 0 && !(await isSameFile(path, file, probes)) ? file : undefined
+}

@@ -1,0 +1,56 @@
+import { resolve } from 'node:path'
+import { quote } from '@lvs/plugin/text'
+import { fix, orElse } from '#core/action.ts'
+import { defaultConfigs } from '#parsers/host/keepalived-process.ts'
+import { failure, type Outcome, success, valueIfOk } from '../outcome.ts'
+import type { Probes } from '../probes.ts'
+import { type ContainerFile, findContainerFile } from './container.ts'
+import { asContained } from './keepalived-owner.ts'
+import type { Keepalived } from './keepalived-process.ts'
+import { parseStartFolder } from './processes.ts'
+import { readTextFile } from './text-file.ts'
+
+type Asking = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
+
+/** The file that a keepalived of root uses. */
+export async function findFileOf(
+  running: Keepalived,
+  usual: string,
+  probes: Asking,
+): Promise<Outcome<ContainerFile>> {
+  const container = asContained(running)
+  if (container !== undefined) return success(await findContainerFile(container, probes))
+  const path = await resolveConfig(running.parent.pid, running.arguments.config ?? usual, probes)
+  return path.ok ? success({ path: path.value, source: path.value }) : path
+}
+
+/** The file of a keepalived without -f. */
+export async function findDefaultConfig(probes: Pick<Probes, 'describeFile'>): Promise<string> {
+  const [packaged, selfBuilt] = defaultConfigs
+  const about = await probes.describeFile(packaged)
+  if (about.ok || about.kind !== 'missing') return packaged
+  return (await probes.describeFile(selfBuilt)).ok ? selfBuilt : packaged
+}
+
+/**
+ * The absolute path for -f of a process. A relative path begins in the folder in which keepalived was started. As a daemon
+ * it has left this folder, but a shell has put it into PWD. Only root can read both.
+ */
+export async function resolveConfig(pid: number, config: string, probes: Asking): Promise<Outcome<string>> {
+  if (config.startsWith('/')) return success(config)
+  const [here, environment] = await Promise.all([
+    probes.describeFile(`/proc/${pid}/cwd/${config}`),
+    readTextFile(`/proc/${pid}/environ`, 1_000_000, probes),
+  ])
+  // describeFile() removes `..` before it follows the link.
+  if (here.ok && here.value.direct !== undefined && !config.includes('..')) return success(here.value.direct)
+
+  const folder = parseStartFolder(valueIfOk(environment) ?? '')
+  if (folder !== undefined && (await probes.describeFile(resolve(folder, config))).ok)
+    return success(resolve(folder, config))
+  return failure(
+    environment.ok ? 'malformed' : 'denied',
+    `keepalived runs with the relative path ${quote(config)}, but its folder is unknown`,
+    [fix('Start keepalived with the full path'), orElse(fix('Run the check with --config FILE'))],
+  )
+}

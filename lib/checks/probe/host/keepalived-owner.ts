@@ -1,0 +1,87 @@
+import { quote } from '@lvs/plugin/text'
+import { fix, orElse } from '#core/action.ts'
+import { defaultConfigs, type KeepalivedArguments } from '#parsers/host/keepalived-process.ts'
+import type { Process } from '#parsers/host/processes.ts'
+import { type Failure, failure } from '../outcome.ts'
+import type { Probes } from '../probes.ts'
+import { type Contained, matchContainerFile } from './container.ts'
+import type { Names } from './keepalived-pid-files.ts'
+import { isSameFile, readStartFolder } from './processes.ts'
+
+type Asking = Pick<Probes, 'readFile' | 'describeFile'>
+
+export interface KeepalivedRequest extends Names {
+  /** The only pid file to read. */
+  readonly pidFile?: string
+  /** The path of keepalived.conf. It selects one of several keepaliveds. */
+  readonly config?: string
+  readonly configId?: string
+  /** This file has a container or a unit of its own, so a keepalived with another file does not replace it. */
+  readonly isApart?: boolean
+  /** Without `config`, any keepalived of this host fits. Then this path selects one of several. */
+  readonly preferred?: string
+}
+
+interface Running extends Names {
+  readonly parent: Process
+  readonly arguments: KeepalivedArguments
+  readonly root?: string
+}
+
+/**
+ * How a running keepalived relates to the requested file. `other file`: it has the pid files that this file would give it,
+ * so it probably runs with the wrong file. `apart`: it can run beside the keepalived of this file, so it proves nothing.
+ */
+export type Relation = 'owner' | 'other file' | 'apart' | 'unknown'
+
+export async function relate(
+  running: Running,
+  request: KeepalivedRequest,
+  probes: Asking,
+): Promise<Relation> {
+  const { config } = request
+  const container = asContained(running)
+  // Lines with @ID can give one file several instances.
+  const hasOtherId = new Set([running.arguments.configId, request.configId].filter(Boolean)).size > 1
+  if (container !== undefined) {
+    if (hasOtherId) return 'apart'
+    if (config === undefined) return 'other file'
+    const match = await matchContainerFile(config, container, probes)
+    return match === 'other' ? 'apart' : match === 'unknown' ? match : 'owner'
+  }
+  const usesIt = await usesFile(running, config ?? request.preferred ?? defaultConfigs[0], probes)
+  if (config === undefined) return usesIt ? 'owner' : 'other file'
+  const hasSameNames = running.instance === request.instance && running.namespace === request.namespace
+  if (!usesIt) return hasSameNames && !request.isApart ? 'other file' : 'apart'
+  return hasOtherId && !hasSameNames ? 'apart' : 'owner'
+}
+
+export function asContained({
+  parent: { pid },
+  root,
+  arguments: { config },
+}: Running): Contained | undefined {
+  return root === undefined ? undefined : { pid, root, config }
+}
+
+async function usesFile(
+  { parent, arguments: { config } }: Running,
+  path: string,
+  probes: Asking,
+): Promise<boolean> {
+  if (config === undefined && defaultConfigs.some(each => each === path)) return true
+  const used = config ?? defaultConfigs[0]
+  const folder = used.startsWith('/') ? '' : await readStartFolder(parent.pid, probes)
+  return (
+    used === path ||
+    (folder !== undefined && (await isSameFile(path, folder ? `${folder}/${used}` : used, probes)))
+  )
+}
+
+export function explainUnknown({ parent }: Running, config: string): Failure {
+  return failure(
+    'denied',
+    `process ${parent.pid} runs in a container, but this user cannot see whether it uses ${quote(config)}`,
+    [fix('Mount this file into the container'), orElse(fix('Run the check as root'))],
+  )
+}

@@ -1,0 +1,94 @@
+import { quote, quoteWord } from '@lvs/plugin/text'
+import { look } from '#core/action.ts'
+import type { KeepalivedArguments } from '#parsers/host/keepalived-process.ts'
+import type { Mount } from '#parsers/host/mounts.ts'
+import { failure, type Outcome, success } from '../outcome.ts'
+import type { Probes } from '../probes.ts'
+import { listNames, readTextFile } from './text-file.ts'
+
+export type ChildRole = 'vrrp' | 'checkers' | 'bfd'
+
+/** With these names, keepalived keeps its pid files and its log apart from those of other keepaliveds. */
+export interface Names {
+  /** net_namespace of keepalived.conf, or -s. */
+  readonly namespace?: string
+  /** `instance` of keepalived.conf. */
+  readonly instance?: string
+}
+
+const pidLimit = 64
+const pidFolder = '/run/keepalived'
+
+/** The usual pid files of the parent process (core/main.c of keepalived). */
+export function listPidFiles({ namespace, instance }: Names): string[] {
+  const name = instance === undefined ? 'keepalived.pid' : `keepalived_${instance}.pid`
+  const folder = namespace === undefined ? pidFolder : `${pidFolder}/${namespace}`
+  return [...((namespace ?? instance) === undefined ? ['/run/keepalived.pid'] : []), `${folder}/${name}`]
+}
+
+export async function readPid(path: string, probes: Pick<Probes, 'readFile'>): Promise<Outcome<number>> {
+  const text = await readTextFile(path, pidLimit, probes)
+  if (!text.ok) return text
+  const [, digits] = /^\s*(\d{1,10})\s*$/.exec(text.value) ?? []
+  if (digits !== undefined) return success(Number(digits))
+  const hint = [look('Check what it contains', `head -c 100 ${quoteWord(path)}`)]
+  return failure('malformed', `${quote(path)} does not contain a process id`, hint)
+}
+
+/** The network namespace that a keepalived has entered itself. It then mounts a folder with this name for its pid files. */
+export function findEntered(mounts: readonly Mount[]): string | undefined {
+  const own = mounts.findLast(({ place }) => place === pidFolder)
+  return /^(?:\/run)?\/keepalived\/([^/]+)$/.exec(own?.folder ?? '')?.[1]
+}
+
+/** What the name of a pid file shows about its process. */
+export interface Owner {
+  readonly role: ChildRole | undefined
+  readonly instance?: string
+}
+
+const roleNames: readonly ChildRole[] = ['vrrp', 'checkers', 'bfd']
+
+/**
+ * Reads the pid files of the command line and the usual ones. The keys are process ids as keepalived knows them.
+ * @param from the pid file of the parent, if it is known
+ * @param root `/proc/PID/root` for a container
+ */
+export async function readOwners(
+  from: string,
+  options: KeepalivedArguments,
+  namespace: string | undefined,
+  root: string,
+  probes: Pick<Probes, 'readFile' | 'listFolder'>,
+): Promise<ReadonlyMap<number, Owner>> {
+  const beside = from.endsWith('.pid') ? [from.slice(0, from.lastIndexOf('/'))] : []
+  const inNamespace = namespace === undefined ? [] : [`${pidFolder}/${namespace}`]
+  const folders = new Set([
+    ...beside,
+    ...inNamespace,
+    pidFolder,
+    '/run',
+    ...(root === '' ? [] : ['/var/run']),
+  ])
+  const files = { vrrp: options.vrrpPidFile, checkers: options.checkersPidFile, bfd: options.bfdPidFile }
+  const owners = new Map<number, Owner>()
+  const add = async (path: string, owner: Owner) => {
+    const pid = await readPid(root === '' || path.startsWith('/') ? root + path : `${root}/${path}`, probes)
+    if (pid.ok && !owners.has(pid.value)) owners.set(pid.value, owner)
+  }
+  for (const role of roleNames) {
+    const file = files[role]
+    if (file !== undefined) await add(file, { role })
+  }
+  for (const folder of folders) {
+    for (const role of roleNames) await add(`${folder}/${role}.pid`, { role })
+  }
+  for (const folder of [...folders].filter(each => each.startsWith(pidFolder))) {
+    for (const name of await listNames(root + folder, 1_000, probes)) {
+      const [, process, instance] = /^(keepalived|vrrp|checkers|bfd)_([^/]+)\.pid$/.exec(name) ?? []
+      const role = roleNames.find(each => each === process)
+      if (instance !== undefined) await add(`${folder}/${name}`, { role, instance })
+    }
+  }
+  return owners
+}

@@ -1,0 +1,16 @@
+import { formats } from '#parsers/host/formats.ts'
+import type { Probes } from '../probes.ts'
+import { understandFile } from './sources.ts'
+
+/** A property of an interface, such as `mtu` or `statistics/rx_packets`. undefined if it has none: then reading fails. */
+export async function readLink(
+  name: string,
+  file: string,
+  probes: Pick<Probes, 'readFile' | 'noteGap'>,
+): Promise<string | undefined> {
+  const path = `/sys/class/net/${name}/${file}`
+  const content = await probes.readFile(path, 4_096)
+  if (!content.ok && content.kind !== 'denied') return undefined
+  const text = understandFile(path, content, formats.link, probes)
+  return text.ok ? text.value.trim() : undefined
+}

@@ -1,0 +1,72 @@
+import type { Deadline } from '@lvs/plugin'
+import { unique } from '#core/lists.ts'
+import { parseStarter } from '#parsers/host/cgroup.ts'
+import { formats } from '#parsers/host/formats.ts'
+import { type Listener, parseListeners } from '#parsers/host/parse-sockets.ts'
+import { isStopped } from '#parsers/host/processes.ts'
+import type { Probes } from '../probes.ts'
+import type { CommandOutcome } from '../programs/command.ts'
+import { readControlGroups, readProcess } from './processes.ts'
+import { understandOutput } from './sources.ts'
+
+type Asking = Pick<Probes, 'command' | 'readFile'>
+
+/** The program that listens on a TCP port, as far as this user can see it. */
+export interface ListeningProgram {
+  readonly port: number
+  readonly name?: string
+  readonly unit?: string
+  /** Those of its processes that a signal has suspended. */
+  readonly suspended?: readonly number[]
+}
+
+/** The most processes that share a port. */
+export const processLimit = 20
+
+/** Empty if ss is missing or fails. */
+export async function listListeners(
+  ports: ReadonlySet<number>,
+  probes: Pick<Probes, 'command' | 'noteGap'>,
+  deadline: Deadline,
+): Promise<Listener[]> {
+  const answer = await askSsWithGroups('-Hlntp', probes, deadline)
+  const output = understandOutput(['ss', '-Hlntp'], answer, formats.listeners, probes)
+  return output.ok ? parseListeners(output.value).filter(({ port }) => ports.has(port)) : []
+}
+
+/** A port that different programs share has none. */
+export async function findPrograms(
+  ports: ReadonlySet<number>,
+  probes: Asking,
+  deadline: Deadline,
+): Promise<ListeningProgram[]> {
+  const byPort = Map.groupBy(await listListeners(ports, probes, deadline), ({ port }) => port)
+  const found = [...byPort].map(async ([port, same]): Promise<ListeningProgram[]> => {
+    const processes = same.flatMap(each => each.processes).slice(0, processLimit)
+    const pids = unique(processes.map(({ pid }) => pid))
+    const [name, ...otherNames] = new Set(processes.map(each => each.name))
+    const [shown, ...otherUnits] = new Set(same.map(each => each.unit))
+    const unit = shown ?? (await readUnit(pids[0], probes))
+    if ((name ?? unit) === undefined || otherNames.length + otherUnits.length > 0) return []
+    const states = await Promise.all(pids.map(pid => readProcess(pid, probes)))
+    const suspended = states.flatMap(each => (each.ok && isStopped(each.value) ? each.value.pid : []))
+    return [{ port, name, unit, ...(suspended.length > 0 && { suspended }) }]
+  })
+  return (await Promise.all(found)).flat()
+}
+
+async function readUnit(pid: number | undefined, probes: Asking): Promise<string | undefined> {
+  const starter = pid === undefined ? undefined : parseStarter(await readControlGroups(pid, probes))
+  return starter?.endsWith('.service') ? starter : undefined
+}
+
+/** Runs ss, and lets it show the control group of each socket if it can. */
+export async function askSsWithGroups(
+  options: string,
+  probes: Pick<Probes, 'command'>,
+  deadline: Deadline,
+): Promise<CommandOutcome> {
+  const answer = await probes.command('ss', [options, '--cgroup'], deadline)
+  // Older versions do not know --cgroup.
+  return answer.ok && answer.value.exitCode !== 0 ? probes.command('ss', [options], deadline) : answer
+}

@@ -1,0 +1,81 @@
+/**
+ * keepalived logs the state of a tracker only when it changes, and journald deletes old lines. A script that still fails
+ * would then look healthy. So the check keeps the lines that begin or end a state.
+ */
+
+import type { LogLine, LogReading } from '#parsers/log/event.ts'
+import { stateLine } from '#parsers/log/state-lines.ts'
+import { admitLine } from '#parsers/log/troubles.ts'
+import { openStored, type Storing } from '../files/stored-file.ts'
+import type { Keepalived } from './keepalived-process.ts'
+
+interface Stored {
+  /** The process id and the start of keepalived. */
+  readonly run: string
+  /** The check has seen each line until then, in milliseconds since the epoch. */
+  readonly until: number
+  /** As in LogReading. */
+  readonly started: number | undefined
+  readonly lines: readonly LogLine[]
+}
+
+const mostLines = 200
+/** Milliseconds after which the check stores unchanged lines again. */
+const renewal = 60_000
+
+/**
+ * Adds the stored lines that the journal has deleted, and stores the present ones. If the journal has also deleted lines that
+ * no check has seen, the stored ones prove nothing.
+ * @param started start of keepalived, in milliseconds since the epoch
+ * @param now a time before the journal was read
+ */
+export async function addDeletedLines(
+  journal: LogReading,
+  running: Keepalived,
+  started: number,
+  now: number,
+  probes: Storing,
+): Promise<LogReading> {
+  const file = openStored<Stored>('logLines', makeKey(running), probes)
+  const run = `${running.parent.pid} ${running.parent.started}`
+  const stored = await file.load()
+  const isUnbroken = stored?.run === run && stored.until >= (journal.completeSince ?? now)
+  const whole = isUnbroken && journal.started === undefined ? prependLines(stored, journal) : journal
+  const states = selectStates(whole.lines, Math.min(started, whole.started ?? started))
+  const lines = states.slice(-mostLines).map(line => ({ ...line, text: admitLine(line) }))
+  const isCurrent =
+    isUnbroken && Math.abs(now - stored.until) < renewal && stored.lines.at(-1)?.time === lines.at(-1)?.time
+  if (!isCurrent && lines.length > 0) {
+    const next: Stored = {
+      run,
+      until: now,
+      started: states.length > mostLines ? undefined : whole.started,
+      lines,
+    }
+    await file.save(next)
+  }
+  return whole
+}
+
+/** Each user has a file: root does not trust that of the agent, and would replace it with a shorter one. */
+function makeKey({ arguments: { config }, namespace, instance }: Keepalived): string {
+  const parts = [process.getuid?.(), config, namespace, instance].filter(each => each !== undefined)
+  return encodeURIComponent(parts.join(' ')).slice(0, 200)
+}
+
+function prependLines({ lines, started }: Stored, journal: LogReading): LogReading {
+  const first = journal.lines.find(({ source }) => source === 'keepalived')?.time ?? Number.POSITIVE_INFINITY
+  const deleted = lines.filter(({ time = first }) => time < first)
+  return { ...journal, lines: [...deleted, ...journal.lines], started, knowsKeepalived: true }
+}
+
+/** Of equal lines, only the last one decides a state. */
+function selectStates(lines: readonly LogLine[], started: number): LogLine[] {
+  // The start of a process is exact to a tick, and the clock may have drifted.
+  const states = lines.filter(
+    ({ source, time = 0, text }) =>
+      source === 'keepalived' && time >= started - 2_000 && stateLine.test(text),
+  )
+  const last = new Map(states.map(line => [line.text, line]))
+  return states.filter(line => last.get(line.text) === line)
+}

@@ -1,0 +1,103 @@
+import { type Deadline, remaining, withinSeconds } from '@lvs/plugin'
+import { quote, quoteWord } from '@lvs/plugin/text'
+import { fix, runCommand } from '#core/action.ts'
+import type { FileEnd } from '../files/file-end.ts'
+import { findPacker, type Packer } from '../files/packers.ts'
+import { type Failure, failure, type Outcome, success } from '../outcome.ts'
+import type { Probes } from '../probes.ts'
+
+/** Whole lines of a log file as UTF-8, even if the file is compressed or has another encoding. */
+export interface LogPiece extends Pick<FileEnd, 'bytes' | 'modified' | 'created' | 'target'> {
+  /** Their position in the content of the file; 0 if it has no older lines. */
+  readonly offset: number
+  /** The file is compressed or not UTF-8, so the reading cannot continue at `offset`. */
+  readonly isConverted: boolean
+  /** The effort, as the number of bytes that a search would read in the same time. */
+  readonly cost: number
+}
+
+export interface PieceRequest {
+  /** The length of the piece. */
+  readonly bytes: number
+  /** The length for a compressed file. Unpacking it again for a longer piece would take too long. */
+  readonly unpacked: number
+  /** The size of a compressed file, at most. */
+  readonly packed: number
+  /** The position where the piece ends; by default the end of the file. */
+  readonly end?: number
+}
+
+const signatureBytes = 16
+/** A compressed file may contain so many times its greatest size. */
+const mostRatio = 16
+/** Unpacking a byte takes as long as searching so many. */
+const packedCost = 8
+
+export async function readPiece(
+  path: string,
+  request: PieceRequest,
+  probes: Pick<Probes, 'readFileEnd'>,
+  deadline: Deadline,
+): Promise<Outcome<LogPiece>> {
+  const read = await probes.readFileEnd(path, request.bytes, request.end)
+  if (!read.ok) return read
+  const file = read.value
+  if (file.isOpenToAll) {
+    const text = `every user may write to ${quote(path)}, so its lines prove nothing`
+    return failure('malformed', text, [runCommand(`chmod o-w ${quoteWord(path)}`)])
+  }
+  if (request.end !== undefined && file.offset + file.bytes.length !== request.end)
+    return failure('malformed', `${quote(path)} was rotated while the check read it`)
+  const first = file.offset === 0 ? read : await probes.readFileEnd(path, signatureBytes, signatureBytes)
+  if (!first.ok) return first
+  const packer = findPacker(first.value.bytes)
+  if (packer === undefined) return success({ ...toLines(file, first.value.bytes), cost: file.bytes.length })
+  const whole = file.offset === 0 ? read : await probes.readFileEnd(path, request.packed)
+  if (!whole.ok) return whole
+  if (whole.value.offset > 0)
+    return explainPacked(
+      path,
+      packer,
+      failure('malformed', `it is larger than the limit of ${request.packed / 1_048_576} MiB`),
+    )
+  // Few checks need it, and zlib would slow down each start.
+  const { unpackEnd } = await import('../files/packed-end.ts')
+  const limits = { kept: request.unpacked, total: mostRatio * request.packed }
+  const seconds = remaining(deadline) / 3_000
+  const end = await unpackEnd(packer, whole.value.bytes, limits, withinSeconds(seconds, deadline))
+  if (!end.ok) return explainPacked(path, packer, end)
+  const { bytes, offset } = end.value
+  const piece = toLines({ ...file, bytes, offset }, offset === 0 ? bytes : Buffer.alloc(0))
+  return success({ ...piece, isConverted: true, cost: packedCost * (offset + bytes.length) })
+}
+
+function explainPacked(path: string, packer: Packer, { kind, text }: Failure): Failure {
+  const action =
+    kind === 'missing'
+      ? fix(`Install ${packer}`)
+      : fix('Add delaycompress to the options of logrotate, or unpack the file')
+  return failure('malformed', `cannot unpack ${quote(path)}: ${text}`, [action])
+}
+
+/** @param start the first bytes of the file */
+function toLines({ bytes, offset, ...file }: FileEnd, start: Buffer): Omit<LogPiece, 'cost'> {
+  const wide = decodeUtf16(bytes.subarray(offset % 2), start)
+  const text = wide ?? bytes
+  // After copytruncate, a program that does not append leaves a hole where its old lines were.
+  const hasHole = start[0] === 0 && text.subarray(0, signatureBytes).every(byte => byte === 0)
+  const about = { ...file, isConverted: wide !== undefined }
+  if (offset === 0 || hasHole) return { ...about, bytes: text, offset: 0 }
+  // The beginning of the first line is missing. The next piece contains that line, unless it fills this piece.
+  const first = text.indexOf(10) + 1
+  const skipped = first === text.length ? 0 : first
+  return { ...about, bytes: text.subarray(skipped), offset: offset + skipped }
+}
+
+/** undefined for another encoding. Without a byte order mark, each second byte of a time is zero. */
+function decodeUtf16(bytes: Buffer, start: Buffer): Buffer | undefined {
+  const hex = start.toString('hex', 0, 8)
+  const isLittle = /^(?:fffe|(?:(?!00)..00){4})/.test(hex)
+  if (!isLittle && !/^(?:feff|(?:00(?!00)..){4})/.test(hex)) return undefined
+  const even = Buffer.from(bytes.subarray(0, bytes.length - (bytes.length % 2)))
+  return Buffer.from((isLittle ? even : even.swap16()).toString('utf16le'))
+}

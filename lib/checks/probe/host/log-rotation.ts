@@ -1,0 +1,88 @@
+import { basename, dirname, extname, join, resolve } from 'node:path'
+import { parseOldFolders } from '#parsers/log/logrotate.ts'
+import type { Probes } from '../probes.ts'
+import { listNames, readTextOrEmpty } from './text-file.ts'
+
+type Asking = Pick<Probes, 'listFolder' | 'describeFile' | 'readFile'>
+
+/** An older file of a log. */
+export interface Rotated {
+  readonly path: string
+  /** Milliseconds since the epoch. It contains no later line: compression and renaming keep this time. */
+  readonly modified: number
+}
+
+export const mostRotations = 8
+const nameLimit = 5_000
+const compression = /\.(?:gz|zst|zstd|xz|bz2|lz4|lzma|lzo|lz|zip|br|Z)$/
+/** `.1`, and `.old` of OpenWrt. BusyBox and savelog begin with `.0`. */
+const numbered = /^\.(\d{1,3}|old)$/
+/** `-20261125` of logrotate with any dateformat, `.20261125-100000` of the kubelet. */
+const dated = /^[-._]\d[-._:TW\d]{5,30}$/
+const yearFirst = /^.(?:20\d\d\D?[01]\d|1\d{9}$)/
+
+const logrotateFile = '/etc/logrotate.conf'
+const logrotateFolder = '/etc/logrotate.d'
+const mostConfigs = 200
+const configBytes = 65_536
+const mostFolders = 8
+
+/** The older files of a log, the newest one first. The list ends where a number is missing. */
+export async function listRotated(log: string, probes: Asking): Promise<readonly Rotated[]> {
+  const folders = new Set([dirname(log), ...(await listOldFolders(dirname(log), probes))])
+  const paths = [...folders].slice(0, mostFolders).map(folder => join(folder, basename(log)))
+  const series = (await Promise.all(paths.map(path => listSeries(path, probes)))).flat()
+  // After a change of the rotation, the files of the earlier one remain.
+  const [newest = []] = series.toSorted(([one], [other]) => (other?.modified ?? 0) - (one?.modified ?? 0))
+  return newest.slice(0, mostRotations)
+}
+
+/** Where logrotate may move the files of this folder. */
+async function listOldFolders(folder: string, probes: Asking): Promise<readonly string[]> {
+  const names = await listNames(logrotateFolder, mostConfigs, probes)
+  const paths = [logrotateFile, ...names.map(name => join(logrotateFolder, name))]
+  const files = await Promise.all(paths.map(path => readTextOrEmpty(path, configBytes, probes)))
+  return files.flatMap(parseOldFolders).map(old => resolve(folder, old))
+}
+
+/** The files beside this path, for each kind of rotation. */
+async function listSeries(log: string, probes: Asking): Promise<readonly (readonly Rotated[])[]> {
+  const listed = await probes.listFolder(dirname(log), nameLimit)
+  const guessed = ['.0', '.1', '.1.gz'].map(ending => basename(log) + ending)
+  // A file and its compressed copy both exist while logrotate works. The shorter name comes first.
+  const names = new Map<string, string>()
+  for (const name of listed.ok ? listed.value : guessed)
+    names.getOrInsert(findSuffix(name, basename(log)), name)
+  const describe = async (suffixes: readonly string[]) => {
+    const paths = suffixes.map(suffix => join(dirname(log), names.get(suffix) ?? ''))
+    const files = await Promise.all(
+      paths.map(async path => ({ path, about: await probes.describeFile(path) })),
+    )
+    return files.flatMap(({ path, about }) => (about.ok ? { path, modified: about.value.modified } : []))
+  }
+  const dates = [...names.keys()].filter(suffix => dated.test(suffix))
+  const byDate = dates.every(suffix => yearFirst.test(suffix))
+    ? await describe(dates.toSorted().reverse().slice(0, mostRotations))
+    : (await describe(dates)).toSorted((one, other) => other.modified - one.modified)
+  const counted = [listNumbers(names, 0), listNumbers(names, 1), names.has('.old') ? ['.old'] : []]
+  return [...(await Promise.all(counted.map(describe))), byDate]
+}
+
+/** What the rotation has added to the name: at its end, or before its extension. Empty for other files. */
+function findSuffix(name: string, own: string): string {
+  const plain = name.replace(compression, '')
+  const extension = extname(own)
+  const stem = own.slice(0, own.length - extension.length)
+  const candidates = [
+    plain.startsWith(own) ? plain.slice(own.length) : '',
+    plain.startsWith(stem) && plain.endsWith(extension) ? plain.slice(stem.length, -extension.length) : '',
+  ]
+  return candidates.find(suffix => numbered.test(suffix) || dated.test(suffix)) ?? ''
+}
+
+function listNumbers(names: ReadonlyMap<string, string>, first: number): string[] {
+  const suffixes: string[] = []
+  while (suffixes.length < mostRotations && names.has(`.${first + suffixes.length}`))
+    suffixes.push(`.${first + suffixes.length}`)
+  return suffixes
+}

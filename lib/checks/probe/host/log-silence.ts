@@ -1,0 +1,115 @@
+import type { Deadline } from '@lvs/plugin'
+import { type Action, daemon, fix, look } from '#core/action.ts'
+import type { LogLine, LogReading, Silence } from '#parsers/log/event.ts'
+import type { Probes } from '../probes.ts'
+import type { Keepalived } from './keepalived-process.ts'
+import { explainDisk } from './log-disk.ts'
+import { readServiceState } from './systemd.ts'
+
+type Asking = Pick<Probes, 'command' | 'describeFile' | 'describeSpace' | 'hasReader' | 'readFile'>
+
+const syslogSocket = '/dev/log'
+
+/**
+ * A healthy keepalived logs nothing for days, so the age of the last line means nothing. These signs are certain: the disk
+ * cannot be written, nobody reads what keepalived sends, or the log has messages of an earlier keepalived, but not of this one.
+ * @param started start of keepalived, in milliseconds since the epoch
+ */
+export async function explainSilence(
+  log: LogReading,
+  running: Keepalived | undefined,
+  started: number | undefined,
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Silence | undefined> {
+  // A container has its own /dev/log and its own process ids.
+  if (running?.contained === true) return undefined
+  return (
+    log.filter ??
+    (await explainDisk(log, probes)) ??
+    (isWrittenDirectly(log, running) ? undefined : await findDeadDaemon(log, probes, deadline)) ??
+    findMissingStart(log, running, started, deadline.today()) ??
+    findOwnLog(log, running)
+  )
+}
+
+/** Such a log needs no syslog daemon. Lines of the console name neither a host nor a process. */
+export function isWrittenDirectly(
+  { file, lines, pids = [] }: LogReading,
+  running: Keepalived | undefined,
+): boolean {
+  if (running?.arguments.ownLog === true) return true
+  const isOfSyslog = pids.length > 0 || lines.some(({ host }) => host !== undefined)
+  return running?.arguments.logsToConsole === true && file !== undefined && !isOfSyslog
+}
+
+async function findDeadDaemon(
+  { file }: LogReading,
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Silence | undefined> {
+  const hint = [
+    file === undefined
+      ? fix('Start journald', 'systemctl restart systemd-journald')
+      : fix('Start the syslog daemon', 'systemctl restart rsyslog'),
+  ]
+  if (await isUnread(probes, deadline))
+    return { cause: 'no syslog', text: `no program reads ${syslogSocket}`, hint }
+  // With systemd, journald reads the socket, and passes the messages to the syslog daemon, which writes the files.
+  if (file === undefined || deadline.today() - file.modified < startTime) return undefined
+  const daemon = await readServiceState('syslog.service', probes, deadline)
+  if (!daemon.ok || !['failed', 'inactive'].includes(daemon.value)) return undefined
+  return { cause: 'no syslog', text: `the syslog daemon, which writes ${file.path}, is not running`, hint }
+}
+
+/** rsyslogd removes its socket when it ends. But a container of the monitoring agent never had it, as it has no kernel log. */
+async function isUnread(probes: Asking, deadline: Deadline): Promise<boolean> {
+  const isRead = await probes.hasReader(syslogSocket, deadline)
+  if (isRead.ok) return !isRead.value
+  return isRead.kind === 'missing' && (await probes.describeFile('/dev/kmsg')).ok
+}
+
+/** Milliseconds in which a daemon has been started, and its first messages have been written. */
+const startTime = 60_000
+
+/** keepalived logs a lot when it starts. Process ids are safer than times, because the clock may have been set since. */
+function findMissingStart(
+  { from, file, lines, pids, completeSince, knowsKeepalived }: LogReading,
+  running: Keepalived | undefined,
+  started: number | undefined,
+  now: number,
+): Silence | undefined {
+  if (running === undefined || started === undefined || now - started < startTime) return undefined
+  if (!knowsKeepalived || pids === undefined || (completeSince ?? now) > started) return undefined
+  const own = [running.parent, ...running.children].map(({ pid }) => pid)
+  if (own.some(pid => pids.includes(pid))) return undefined
+  // The console of keepalived and some templates of syslog have no process ids.
+  const isNew = ({ source, pid, time = 0 }: LogLine) =>
+    source === 'keepalived' && pid === undefined && time >= started - 5_000
+  if (lines.some(isNew)) return undefined
+  return {
+    cause: 'no messages',
+    text: `${from} contains messages of an earlier keepalived, but none of the running one`,
+    hint: [
+      file === undefined ? logAgain : look('Check the syslog daemon', 'systemctl status rsyslog'),
+      fix('For another log, use --log FILE'),
+    ],
+  }
+}
+
+/** journald may have been stopped, or have had a filter, when keepalived started. */
+const logAgain: Action = fix('Make keepalived log again', daemon.reload)
+
+/** Without this, the journal would look as if it had only dropped the old lines. */
+function findOwnLog(
+  { file, knowsKeepalived }: LogReading,
+  running: Keepalived | undefined,
+): Silence | undefined {
+  const { ownLog, logsToConsole } = running?.arguments ?? {}
+  if (file !== undefined || knowsKeepalived || !ownLog || logsToConsole) return undefined
+  return {
+    cause: 'no messages',
+    text: 'keepalived was started with --no-syslog or --log-file',
+    hint: [fix('Name its log with --log FILE, or start keepalived without these options')],
+  }
+}

@@ -1,0 +1,269 @@
+import type { Deadline } from '@lvs/plugin'
+import { quote } from '@lvs/plugin/text'
+import { fix } from '#core/action.ts'
+import { unique } from '#core/lists.ts'
+import { listSystems } from '#core/systems.ts'
+import type { LogClock } from '#parsers/log/clock.ts'
+import type { Gap, LogLine, LogReading, Unread } from '#parsers/log/event.ts'
+import { findLoss } from '#parsers/log/lost-lines.ts'
+import { hasSeveralHosts, selectOwnHost } from '#parsers/log/own-host.ts'
+import { selectOwnLines } from '#parsers/log/own-lines.ts'
+import { findLastStart } from '#parsers/log/reloads.ts'
+import { type Failure, failure, type Outcome, success, valueIfOk } from '../outcome.ts'
+import type { Probes } from '../probes.ts'
+import { readDmesg } from './dmesg.ts'
+import { type JournalEnd, readJournal } from './journal.ts'
+import { addChildren } from './log-children.ts'
+import { type LogFileEnd, readLogFile } from './log-file.ts'
+import { hasKeepalivedLines, type LogRequest } from './log-request.ts'
+import { readHostName } from './text-file.ts'
+
+export type LogProbes = Pick<
+  Probes,
+  'command' | 'findProgram' | 'readFile' | 'readFileEnd' | 'listFolder' | 'describeFile'
+>
+
+interface Asking {
+  readonly request: LogRequest
+  readonly clock: LogClock
+  readonly probes: LogProbes
+  readonly deadline: Deadline
+}
+
+/** keepalived is often configured to write to this file. It contains no messages of other programs. */
+const ownFile = '/var/log/keepalived.log'
+const syslogFiles = listSystems().map(({ syslog }) => syslog)
+const kernelFile = '/var/log/kern.log'
+
+/** A syslog file without new messages for a day is no longer in use. */
+const staleAfter = 86_400_000
+
+/**
+ * Reads the end of the log of keepalived and the kernel: from the requested file, or else from the journal, or else from
+ * the usual files of syslog. A part that could not be read is in `unread`. If nothing could be read, the failure is `denied`
+ * with the command that grants access. If this host has no log, it is `missing`.
+ */
+export async function readLog(
+  request: LogRequest,
+  probes: LogProbes,
+  deadline: Deadline,
+): Promise<Outcome<LogReading>> {
+  const asking = { request, clock: clockOf(request, deadline), probes, deadline }
+  if (request.file !== undefined) {
+    const file = await readNamed(request.file, asking)
+    if (!file.ok) return file
+    const reading = ofFile(file.value, request)
+    return request.isApart ? addKernel(reading, asking) : success(reading)
+  }
+  if (request.filter !== undefined) return readOthers(failure('missing', request.filter.text), asking)
+  const journal = await readJournal(request, probes, deadline)
+  if (request.journal !== undefined) return journal.ok ? success(ofJournal(journal.value, request)) : journal
+  if (journal.ok && journal.value.knowsKeepalived) return addKernel(ofJournal(journal.value, request), asking)
+  if (request.matches !== undefined) return journal.ok ? success(ofJournal(journal.value, request)) : journal
+  return readOthers(journal, asking)
+}
+
+async function readNamed(path: string, asking: Asking): Promise<Outcome<LogFileEnd>> {
+  const read = async (each: string): Promise<Outcome<LogFileEnd>> => {
+    const file = await readFile(each, asking)
+    return file.ok ? success(await addOlder(file.value, asking)) : file
+  }
+  const file = await read(path)
+  return file.ok ? addChildren(file.value, read, asking.probes) : file
+}
+
+async function readFile(path: string, asking: Asking): Promise<Outcome<LogFileEnd>> {
+  const file = await readLogFile(path, asking)
+  return file.ok ? keepOwn(file.value, asking) : file
+}
+
+/** Removes the lines of other hosts and of other keepaliveds. */
+async function keepOwn(file: LogFileEnd, asking: Asking): Promise<Outcome<LogFileEnd>> {
+  const ofHost = hasSeveralHosts(file.lines) ? await keepOwnHost(file, asking) : success(file.lines)
+  if (!ofHost.ok) return ofHost
+  const lines = selectOwnLines(ofHost.value, asking.request)
+  return success({ ...file, lines, knowsKeepalived: hasKeepalivedLines(lines) })
+}
+
+async function keepOwnHost(
+  file: LogFileEnd,
+  { request, probes }: Asking,
+): Promise<Outcome<readonly LogLine[]>> {
+  const name = await readHostName(probes)
+  const lines = selectOwnHost(file.lines, { name, pids: request.lastRun?.pids ?? [] })
+  if (lines !== undefined) return success(lines)
+  const text = `${quote(file.path)} contains lines of several hosts, but none has the name of this host`
+  return failure('malformed', text, [fix('Use --log with a file that contains only the lines of this host')])
+}
+
+async function addOlder(file: LogFileEnd, asking: Asking): Promise<LogFileEnd> {
+  const { request, probes, deadline } = asking
+  if (request.lastRun?.isSearched !== true || findLastStart(file.lines) !== undefined) return file
+  if (file.place === undefined) return file
+  const { readOlderStates } = await import('./log-older.ts')
+  const older = await readOlderStates(file.place, probes, deadline)
+  const longer = await keepOwn({ ...file, lines: [...older, ...file.lines] }, asking)
+  return longer.ok ? longer.value : file
+}
+
+/** If the journal has no messages of keepalived: reads files, then the journal with sudo. */
+async function readOthers(journal: Outcome<JournalEnd>, asking: Asking): Promise<Outcome<LogReading>> {
+  const { request, clock, probes, deadline } = asking
+  const files = await Promise.all([ownFile, ...syslogFiles].map(path => readFile(path, asking)))
+  const current = files.flatMap(file => (file.ok && !isStale(file.value, clock) ? [file.value] : []))
+  const known = current.find(({ knowsKeepalived }) => knowsKeepalived)
+  if (known !== undefined) return addKernel(ofFile(await addOlder(known, asking), request), asking)
+  // A proxy may have filled the end of the file with its own lines.
+  for (const file of current) {
+    const longer = await addOlder(file, asking)
+    if (longer.knowsKeepalived) return addKernel(ofFile(longer, request), asking)
+  }
+  // The lines of keepalived may be among those that the check has not understood.
+  const unclear = current.find(({ gap }) => gap !== undefined)
+  const malformed = files.find(file => !file.ok && file.kind === 'malformed')
+  if (journal.ok || journal.kind === 'missing') {
+    if (unclear !== undefined) return addKernel(ofFile(unclear, request), asking)
+    if (malformed?.ok === false) return malformed
+  }
+  if (journal.ok) return success(ofJournal(journal.value, request))
+  if (journal.kind === 'denied') {
+    // The rules for sudo allow only the default namespace.
+    if (request.namespace !== undefined) return journal
+    const sudo = await readJournal(request, probes, deadline, true)
+    return sudo.ok ? success(ofJournal(sudo.value, request)) : journal
+  }
+  const denied = files.find(file => !file.ok && file.kind !== 'missing' && file.hint !== undefined)
+  if (denied?.ok === false) return denied
+  if (journal.kind !== 'missing') return journal
+  const [first] = current
+  if (first !== undefined) return addKernel(ofFile(first, request), asking)
+  if (request.filter !== undefined)
+    return failure(
+      'missing',
+      `the messages of keepalived do not reach it: ${journal.text}`,
+      request.filter.hint,
+    )
+  return failure(
+    'missing',
+    `this host has no log of keepalived: ${journal.text}, and none of ${[ownFile, ...syslogFiles].join(', ')} is in use`,
+    [fix('Install rsyslog'), fix('For another log, use --log FILE')],
+  )
+}
+
+function isStale({ path, modified }: LogFileEnd, { now }: LogClock): boolean {
+  return path !== ownFile && now - modified > staleAfter
+}
+
+function ofJournal(journal: JournalEnd, request: LogRequest): LogReading {
+  const { kernel, keepalived, completeSince, knowsKeepalived } = journal
+  const { since, started } = findRun(keepalived, request)
+  return {
+    from: 'the journal',
+    namespace: request.namespace,
+    cutAt: journal.cutAt,
+    lines: merge(keepalived, valueIfOk(kernel) ?? [], since),
+    completeSince,
+    gap: findNewestGap(keepalived, undefined, request),
+    knowsKeepalived,
+    unread: kernel.ok ? [] : [unreadKernel(kernel)],
+    pids: listPids(keepalived),
+    started,
+  }
+}
+
+function ofFile(file: LogFileEnd, request: LogRequest): LogReading {
+  const { since, started } = findRun(file.lines, request)
+  const { path, modified, from, completeSince, knowsKeepalived } = file
+  const lines = file.lines.filter(({ source }) => request.kernel || source !== 'kernel')
+  return {
+    from,
+    lines: merge(lines, [], since),
+    completeSince,
+    knowsKeepalived,
+    unread: [],
+    pids: listPids(file.lines),
+    started,
+    file: { path, modified },
+    cutAt: { keepalived: file.cutAt },
+    gap: findNewestGap(file.lines, file.gap, request),
+  }
+}
+
+function findNewestGap(
+  lines: readonly LogLine[],
+  unclear: Gap | undefined,
+  request: LogRequest,
+): Gap | undefined {
+  const loss = findLoss(lines, [...listPids(lines), ...(request.lastRun?.pids ?? [])])
+  const isNewer = loss !== undefined && loss.until > (unclear?.until ?? request.since)
+  return isNewer && unclear?.isLast !== true ? loss : unclear
+}
+
+/** Process ids are safer than times, because the clock may have been set since the start. */
+function findRun(
+  lines: readonly LogLine[],
+  { since, lastRun }: LogRequest,
+): { readonly since: number; readonly started?: number } {
+  const start = lastRun && findLastStart(lines)
+  const logged = listPids(lines.slice(start === undefined ? 0 : lines.indexOf(start)))
+  if (lastRun === undefined || !lastRun.pids.every(pid => logged.includes(pid))) return { since }
+  // Without its start, the lines may be those of several runs. That only matters if one is running.
+  const begins = start?.time ?? (lastRun.pids.length === 0 ? lastRun.since : since)
+  return { since: Math.min(since, Math.max(begins, lastRun.since)), started: start?.time }
+}
+
+function listPids(lines: readonly LogLine[]): number[] {
+  const own = lines.flatMap(({ source, pid }) => (source === 'keepalived' && pid !== undefined ? [pid] : []))
+  return unique(own)
+}
+
+/** Adds the messages of the kernel if they are in another log. Files of syslog contain them. */
+async function addKernel(reading: LogReading, asking: Asking): Promise<Outcome<LogReading>> {
+  const { kernel, since } = asking.request
+  const isElsewhere =
+    reading.unread.length > 0 || reading.file?.path === ownFile || (asking.request.isApart && reading.file)
+  if (!kernel || !isElsewhere || reading.lines.some(isOfKernel)) return success(reading)
+  const found = await readKernelLog(asking)
+  if (!found.ok) return success({ ...reading, unread: [unreadKernel(found)] })
+  return success({
+    ...reading,
+    lines: merge(
+      reading.lines,
+      found.value.filter(({ time = since }) => time >= since),
+      0,
+    ),
+    unread: [],
+  })
+}
+
+async function readKernelLog(asking: Asking): Promise<Outcome<readonly LogLine[]>> {
+  const dmesg = await readDmesg(asking.clock, asking.probes, asking.deadline)
+  if (dmesg.ok) return dmesg
+  const files = await Promise.all([kernelFile, ...syslogFiles].map(path => readFile(path, asking)))
+  const file = files.find(each => each.ok)
+  return file?.ok === true ? success(file.value.lines.filter(isOfKernel)) : dmesg
+}
+
+function isOfKernel({ source }: LogLine): boolean {
+  return source === 'kernel'
+}
+
+function unreadKernel({ kind, text, hint }: Failure): Unread {
+  return { what: "the kernel's log", kind, text, hint }
+}
+
+/** The lines since a time, oldest first. Notices about dropped messages have become a gap. */
+function merge(lines: readonly LogLine[], others: readonly LogLine[], since: number): readonly LogLine[] {
+  const recent = [...lines, ...others].filter(
+    ({ source, time = since }) => source !== 'logger' && time >= since,
+  )
+  if (others.length === 0) return recent
+  return recent.toSorted((one, other) => (one.time ?? 0) - (other.time ?? 0))
+}
+
+/** Times without a zone need the offset of the local time, which may have changed since `since`. */
+function clockOf({ since }: LogRequest, deadline: Deadline): LogClock {
+  const now = deadline.today()
+  const offsets = [now, since].map(time => -new Date(time).getTimezoneOffset())
+  return { now, offsets: unique(offsets) }
+}

@@ -1,0 +1,30 @@
+import { limits } from '#core/limits.ts'
+import { formats } from '#parsers/host/formats.ts'
+import { parseRoutes4, parseRoutes6, type RouteEntry } from '#parsers/host/route-table.ts'
+import { type Outcome, success, valueIfOk } from '../outcome.ts'
+import type { Probes } from '../probes.ts'
+import { readKernelFileStart } from './sources.ts'
+
+/** The routes of one family, without starting a program. */
+async function readRoutes(
+  family: 4 | 6,
+  probes: Pick<Probes, 'readFileStart'>,
+): Promise<Outcome<readonly RouteEntry[]>> {
+  const [name, format, parse] =
+    family === 4 ? ['route', formats.routes4, parseRoutes4] : ['ipv6_route', formats.routes6, parseRoutes6]
+  const text = await readKernelFileStart(`/proc/net/${name}`, limits.routes, format, probes)
+  return text.ok ? success(parse(text.value)) : text
+}
+
+/**
+ * The routes of IPv4, and those of IPv6 if one of the addresses needs them, as far as the check can read them. Each interface
+ * has routes of IPv6, and the time that the kernel needs for their list grows with its square.
+ */
+export async function readRoutesFor(
+  addresses: readonly string[],
+  probes: Pick<Probes, 'readFileStart'>,
+): Promise<RouteEntry[]> {
+  const families = addresses.some(each => each.includes(':')) ? ([4, 6] as const) : ([4] as const)
+  const read = await Promise.all(families.map(family => readRoutes(family, probes)))
+  return read.flatMap(each => valueIfOk(each) ?? [])
+}

@@ -1,0 +1,24 @@
+import { type Flaw, findTextFlaw, type Runner, readInterpreter } from '#parsers/host/script/script-flaw.ts'
+import type { Probes } from '../probes.ts'
+
+/** A longer file is not a script that somebody has written. */
+export const scriptLimit = 1_000_000
+
+/**
+ * Why a script cannot run; undefined if nothing shows that.
+ * @param text in latin1
+ */
+export async function findFlaw(
+  text: string,
+  mode: number,
+  runner: Runner,
+  probes: Pick<Probes, 'describeFile' | 'findProgram'>,
+): Promise<Flaw | undefined> {
+  const flaw = findTextFlaw(text, mode, runner)
+  const interpreter = runner === 'shell' ? undefined : readInterpreter(text)
+  if (flaw !== undefined || interpreter === undefined) return flaw
+  const found = await (interpreter.includes('/')
+    ? probes.describeFile(interpreter)
+    : probes.findProgram(interpreter))
+  return found.ok || found.kind !== 'missing' ? undefined : { reason: 'no interpreter', interpreter }
+}

@@ -1,0 +1,77 @@
+import type { Deadline } from '@lvs/plugin'
+import { shorten } from '@lvs/plugin/text'
+import { parseStarter } from '#parsers/host/cgroup.ts'
+import { type KeepalivedArguments, readKeepalivedArguments } from '#parsers/host/keepalived-process.ts'
+import type { Process } from '#parsers/host/processes.ts'
+import type { Model } from '#parsers/keepalived/model.ts'
+import type { Outcome } from '../outcome.ts'
+import type { Probes } from '../probes.ts'
+import { readModel } from './config-model.ts'
+import { readAllCandidates, readFamily } from './keepalived-family.ts'
+import { findDefaultConfig, findFileOf } from './keepalived-file.ts'
+import { describeKeepalived, type Keepalived } from './keepalived-process.ts'
+import { isStartedByRoot, readCommandLine, readControlGroups, readNetwork } from './processes.ts'
+
+type Asking = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
+
+/** How a keepalived was started. Plain JSON. */
+export interface Launch {
+  readonly pid: number
+  /** Seconds between the start of the host and that of the process. */
+  readonly started: number
+  /** Options of keepalived contain no secrets. */
+  readonly command: string
+  /** `hand`, `keepalived.service`; undefined if unknown. */
+  readonly startedBy?: string
+}
+
+export interface OtherKeepalived {
+  readonly process: Process
+  readonly arguments: KeepalivedArguments
+}
+
+/**
+ * The parent processes of other keepaliveds in the network namespace of this one. One that only runs VRRP (-P) and one that
+ * only runs checkers (-C) complete each other, so they do not count.
+ * @param running undefined: all keepaliveds in the network namespace of the check
+ */
+export async function findOthers(
+  running: Keepalived | undefined,
+  probes: Asking,
+): Promise<readonly OtherKeepalived[]> {
+  const { parent, arguments: own } = running ?? {}
+  const all = await readAllCandidates(probes)
+  if (!all.ok) return []
+  const pids = new Set(all.value.map(({ process }) => process.pid))
+  const others: OtherKeepalived[] = []
+  for (const { process, words } of all.value) {
+    if (process.pid === parent?.pid || pids.has(process.parent)) continue
+    const options = readKeepalivedArguments(words)
+    if (own?.only !== undefined && options.only !== undefined && own.only !== options.only) continue
+    if ((await readNetwork(process.pid, probes, parent?.pid)) !== 'same') continue
+    others.push({ process, arguments: options })
+  }
+  return others
+}
+
+/** The configuration of another keepalived. undefined if its file is unknown, or if no permission can open it. */
+export async function readOtherModel(
+  { arguments: { configId }, process: { pid } }: OtherKeepalived,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Outcome<Model> | undefined> {
+  const family = (await isStartedByRoot(pid, probes)) ? await readFamily(pid, probes) : undefined
+  if (family === undefined) return undefined
+  const other = await describeKeepalived(family, '/proc', probes)
+  const file = await findFileOf(other, await findDefaultConfig(probes), probes)
+  if (!file.ok) return undefined
+  const model = await readModel(file.value.source, configId, probes, deadline)
+  // No permission opens a container, so an alarm about it would never end.
+  return model.ok || !other.contained ? model : undefined
+}
+
+export async function readLaunch({ pid, started }: Process, probes: Asking): Promise<Launch> {
+  const [words, groups] = await Promise.all([readCommandLine(pid, probes), readControlGroups(pid, probes)])
+  const startedBy = parseStarter(groups)
+  return { pid, started, command: shorten(words.join(' '), 100), ...(startedBy && { startedBy }) }
+}

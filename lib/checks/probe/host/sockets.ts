@@ -1,0 +1,129 @@
+import type { Deadline } from '@lvs/plugin'
+import { look } from '#core/action.ts'
+import { unique } from '#core/lists.ts'
+import { formats } from '#parsers/host/formats.ts'
+import {
+  type AnsweredConnection,
+  parseAnswered,
+  parseEstablished,
+  parseOpenSockets,
+  parseProcSockets,
+  parseSctpEndpoints,
+} from '#parsers/host/parse-sockets.ts'
+import type { Socket } from '#parsers/host/socket.ts'
+import { type Failure, failure, type Outcome, success, valueIfOk } from '../outcome.ts'
+import type { Probes } from '../probes.ts'
+import { readKernelCounters } from './kernel-counters.ts'
+import { readOutput } from './program-output.ts'
+import { askProgram, readKernelFile } from './sources.ts'
+import { parseTextFile } from './text-file.ts'
+
+type Asking = Pick<Probes, 'command' | 'readFile'>
+
+/** The listening sockets and their source. */
+export interface SocketReading {
+  readonly from: 'ss' | 'netstat' | '/proc/net'
+  readonly sockets: readonly Socket[]
+  /** Why ss was not the source. Only ss shows whether a socket on all addresses of IPv6 accepts IPv4. */
+  readonly withoutSs?: Failure
+}
+
+/** A busy host has tens of thousands of connections in these files, with 150 bytes each. */
+const procLimit = 64 * 1024 * 1024
+
+/**
+ * All listening sockets of this network namespace. Only ss asks the kernel for these alone: for netstat and /proc/net, it prints
+ * each connection. So these two are for hosts on which ss is missing or fails. Only /proc/net contains SCTP. Needs no privilege.
+ */
+export async function readSockets(probes: Asking, deadline: Deadline): Promise<Outcome<SocketReading>> {
+  const [ss, sctp] = await Promise.all([askSs(probes, deadline), readSctp(probes)])
+  if (ss.ok) return success({ from: 'ss', sockets: [...ss.value, ...sctp] })
+  const netstat = await askNetstat(probes, deadline)
+  if (netstat !== undefined)
+    return success({ from: 'netstat', sockets: [...netstat, ...sctp], withoutSs: ss })
+  const read = await readProcNet(probes)
+  return read.ok ? success({ from: '/proc/net', sockets: [...read.value, ...sctp], withoutSs: ss }) : read
+}
+
+/** A failure is not a gap, because other sources follow. */
+export async function askSs({ command }: Asking, deadline: Deadline): Promise<Outcome<readonly Socket[]>> {
+  const output = await askProgram(['ss', '-Hlntu'], formats.openSockets, { command }, deadline)
+  if (!output.ok) return output
+  const sockets = parseOpenSockets(output.value)
+  // ss also prints nothing if it cannot ask the kernel.
+  if (sockets !== undefined && sockets.length > 0) return success(sockets)
+  const problem: string = sockets === undefined ? 'has an unknown format' : 'is empty'
+  return failure('malformed', `the output of ss -Hlntu ${problem}`, [look('Look at it', 'ss -Hlntu')])
+}
+
+/**
+ * undefined if netstat is missing or fails, or if one of its lines has an unknown format. node-netstat only parses: its own
+ * call searches PATH, has no limit for the output, and ignores the exit code.
+ */
+export async function askNetstat(probes: Asking, deadline: Deadline): Promise<readonly Socket[] | undefined> {
+  // -W: do not shorten long addresses.
+  const answer = await probes.command('netstat', ['-lntuW'], deadline)
+  const output = answer.ok ? readOutput('netstat', answer.value) : answer
+  const sockets = output.ok ? (await import('./netstat.ts')).readNetstat(output.value) : undefined
+  // netstat prints its titles even if it cannot read /proc/net.
+  return sockets?.length === 0 ? undefined : sockets
+}
+
+/** All sockets or a failure: with half of them, a service would seem to be stopped. */
+export async function readProcNet(probes: Asking): Promise<Outcome<readonly Socket[]>> {
+  const sockets: Socket[] = []
+  for (const [name, protocol] of [
+    ['tcp', 'TCP'],
+    ['udp', 'UDP'],
+    ['tcp6', 'TCP'],
+    ['udp6', 'UDP'],
+  ] as const) {
+    const read = await readKernelFile(`/proc/net/${name}`, procLimit, formats.sockets, probes)
+    // A kernel without IPv6 does not have these files.
+    if (!read.ok && read.kind === 'missing' && name.endsWith('6')) continue
+    if (!read.ok) return read
+    sockets.push(...(parseProcSockets(read.value, protocol) ?? []))
+  }
+  return success(sockets)
+}
+
+/** A kernel without SCTP does not have this file. */
+async function readSctp(probes: Asking): Promise<readonly Socket[]> {
+  const read = await parseTextFile('/proc/net/sctp/eps', procLimit, parseSctpEndpoints, probes)
+  return valueIfOk(read) ?? []
+}
+
+/** About 25,000 connections. With more, reading them twice takes too long. */
+const answeredLimit: number = 4 * 1024 * 1024
+
+/** The TCP connections of this host, also those that have just ended. undefined if the check cannot read all of them. */
+export async function readAnswered({ readFile }: Asking): Promise<AnsweredConnection[] | undefined> {
+  const [four, six] = await Promise.all(
+    ['tcp', 'tcp6'].map(name => readFile(`/proc/net/${name}`, answeredLimit)),
+  )
+  // A kernel without IPv6 does not have the second file.
+  if (!four?.ok || (six?.ok === false && six.kind !== 'missing')) return undefined
+  return [four, six].flatMap(each => (each?.ok ? parseAnswered(each.value.toString()) : []))
+}
+
+/** Of the whole host. With more, counting them would cost more than all checks together. */
+const mostConnections = 20_000
+
+/**
+ * The established connections of the services on these TCP ports, by formatService(). undefined if the host has too many, or
+ * if ss fails. The kernel skips the connections of other ports.
+ */
+export async function countConnections(
+  ports: readonly number[],
+  probes: Asking,
+  deadline: Deadline,
+): Promise<ReadonlyMap<string, number> | undefined> {
+  const all = (await readKernelCounters(['snmp'], probes)).get('CurrEstab')
+  if (all === undefined || all > mostConnections) return undefined
+  const filter: string = unique(ports)
+    .map(port => `sport = :${port}`)
+    .join(' or ')
+  const words: string[] = ['ss', '-Htn', 'state', 'established', filter]
+  const output = await askProgram(words, formats.established, { command: probes.command }, deadline)
+  return output.ok ? parseEstablished(output.value) : undefined
+}

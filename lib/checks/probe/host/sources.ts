@@ -1,0 +1,111 @@
+/** Reads files of the kernel and the output of programs. A text is understood, or it is a gap in the result. */
+
+import type { Deadline } from '@lvs/plugin'
+import { formatSize, quoteWord } from '@lvs/plugin/text'
+import { look } from '#core/action.ts'
+import { type Format, findMismatch } from '#parsers/host/formats.ts'
+import { type Noting, noteGap } from '../gaps.ts'
+import { failure, type Outcome, success } from '../outcome.ts'
+import type { Probes } from '../probes.ts'
+import type { CommandResult } from '../programs/command.ts'
+import { readOutput } from './program-output.ts'
+
+/** The folder with the network files of a process, or of the check itself. */
+export function netFolder(pid: number | undefined): string {
+  return pid === undefined ? '/proc/net' : `/proc/${pid}/net`
+}
+
+/** A missing file is not a gap: this kernel lacks the feature, or the process has ended. */
+export async function readKernelFile(
+  path: string,
+  limit: number,
+  format: Format,
+  probes: Pick<Probes, 'readFile' | 'noteGap'>,
+): Promise<Outcome<string>> {
+  return understandFile(path, await probes.readFile(path, limit), format, probes)
+}
+
+/** The same for the whole lines within the first bytes of a file. The rest is a gap, unless a sample is enough. */
+export async function readKernelFileStart(
+  path: string,
+  bytes: number,
+  format: Format,
+  probes: Pick<Probes, 'readFileStart' | 'noteGap'>,
+): Promise<Outcome<string>> {
+  const start = await probes.readFileStart(path, bytes)
+  if (!start.ok || start.value.length < bytes) return understandFile(path, start, format, probes)
+  if (format.isSample !== true)
+    noteGap(
+      `some of ${format.subject}`,
+      failure('malformed', `${path} is longer than the limit of ${formatSize(bytes)}`),
+      probes,
+    )
+  return understandFile(
+    path,
+    success(start.value.subarray(0, start.value.lastIndexOf('\n') + 1)),
+    format,
+    probes,
+  )
+}
+
+/** The text of a file that has already been read. */
+export function understandFile(
+  path: string,
+  file: Outcome<Buffer>,
+  format: Format,
+  probes: Noting,
+): Outcome<string> {
+  if (!file.ok) return file.kind === 'missing' ? file : noteGap(format.subject, file, probes)
+  return understand(file.value.toString('latin1'), path, `head ${quoteWord(path)}`, format, probes)
+}
+
+/** The output of a program that needs no privilege. */
+export async function askProgram(
+  [program = '', ...argv]: readonly string[],
+  format: Format,
+  probes: Pick<Probes, 'command' | 'noteGap'>,
+  deadline: Deadline,
+): Promise<Outcome<string>> {
+  return understandOutput([program, ...argv], await probes.command(program, argv, deadline), format, probes)
+}
+
+/** The output of a program that has already run. */
+export function understandOutput(
+  words: readonly string[],
+  answer: Outcome<CommandResult>,
+  format: Format,
+  probes: Noting,
+): Outcome<string> {
+  const command = words.map(quoteWord).join(' ')
+  const output = answer.ok
+    ? readOutput(command, format.isSample ? keepWholeLines(answer.value) : answer.value)
+    : answer
+  if (output.ok) return understand(output.value, `the output of ${command}`, command, format, probes)
+  return noteGap(
+    format.subject,
+    { ...output, hint: output.hint ?? [look('Run it by hand', command)] },
+    probes,
+  )
+}
+
+function keepWholeLines(result: CommandResult): CommandResult {
+  const { cut, stdout } = result
+  const end = stdout.lastIndexOf('\n') + 1
+  return cut && end > 0 ? { ...result, cut: false, stdout: stdout.slice(0, end) } : result
+}
+
+function understand(
+  text: string,
+  name: string,
+  command: string,
+  format: Format,
+  probes: Noting,
+): Outcome<string> {
+  const mismatch = findMismatch(text, format)
+  if (mismatch === undefined) return success(text)
+  return noteGap(
+    format.subject,
+    failure('malformed', `${name} ${mismatch}`, [look('Look at it', command)]),
+    probes,
+  )
+}

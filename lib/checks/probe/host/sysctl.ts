@@ -1,0 +1,23 @@
+import { quote } from '@lvs/plugin/text'
+import { noteGap } from '../gaps.ts'
+import { failure, type Outcome, success } from '../outcome.ts'
+import type { Probes } from '../probes.ts'
+import { readTextFile } from './text-file.ts'
+
+/**
+ * A numeric setting of the kernel in this network namespace. Every user may read it. `missing` if the kernel does not have
+ * this setting.
+ * @param words `net`, `ipv4`, `conf`, `eth0.5`, `arp_ignore`: separate, because names of interfaces may contain dots
+ */
+export async function readSysctl(
+  words: readonly string[],
+  probes: Pick<Probes, 'readFile' | 'noteGap'>,
+): Promise<Outcome<number>> {
+  const path = `/proc/sys/${words.join('/')}`
+  const content = await readTextFile(path, 4_096, probes)
+  const name = words.map(word => word.replaceAll('.', '/')).join('.')
+  if (!content.ok) return content.kind === 'missing' ? content : noteGap(name, content, probes)
+  if (/^-?\d{1,20}\n$/.test(content.value)) return success(Number(content.value))
+  const text = `${path} is ${quote(content.value.trim(), 40)}, expected a line with a number`
+  return noteGap(name, failure('malformed', text), probes)
+}

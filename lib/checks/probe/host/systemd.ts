@@ -1,0 +1,103 @@
+import type { Deadline } from '@lvs/plugin'
+import { listAssignments } from '#parsers/host/service-unit.ts'
+import { failure, type Outcome, success } from '../outcome.ts'
+import type { Probes } from '../probes.ts'
+import { listNames } from './text-file.ts'
+
+/**
+ * The time of the last reload of a unit, in milliseconds since the epoch; null if it was not reloaded since its start. Every
+ * user may ask. `missing` if this host has no systemd, or if systemd does not run the unit.
+ */
+export async function readLastReload(
+  unit: string,
+  probes: Pick<Probes, 'command'>,
+  deadline: Deadline,
+): Promise<Outcome<number | null>> {
+  const argv = ['show', '--property=ActiveState,ExecReload', unit]
+  const answer = await probes.command('systemctl', argv, deadline)
+  if (!answer.ok) return answer
+  const { exitCode, stdout } = answer.value
+  if (exitCode !== 0) return failure('missing', `systemctl show ${unit} ended with exit code ${exitCode}`)
+  if (!/^ActiveState=(active|reloading)$/m.test(stdout)) return failure('missing', `${unit} is not active`)
+  const shown = [...stdout.matchAll(/start_time=\[([^\]]*)\]/g)].map(([, time = '']) => time)
+  const ran = shown.filter(time => time !== '' && time !== 'n/a')
+  const times = ran.flatMap(time => readTime(time) ?? [])
+  if (times.length < ran.length)
+    return failure('malformed', `systemctl show ${unit} printed a time in an unknown format`)
+  return success(times.length === 0 ? null : Math.max(...times))
+}
+
+/** `active`, `inactive`, `failed`. `missing` if this host has no systemd, or no such unit. Every user may ask. */
+export async function readServiceState(
+  unit: string,
+  probes: Pick<Probes, 'command'>,
+  deadline: Deadline,
+): Promise<Outcome<string>> {
+  const answer = await probes.command(
+    'systemctl',
+    ['show', '--property=LoadState,ActiveState', unit],
+    deadline,
+  )
+  if (!answer.ok) return answer
+  const [, state] = /^ActiveState=(\w+)$/m.exec(answer.value.stdout) ?? []
+  if (state === undefined || !/^LoadState=loaded$/m.test(answer.value.stdout))
+    return failure('missing', `systemd does not know ${unit}`)
+  return success(state)
+}
+
+/** Empty if this user cannot ask systemd. An older systemd omits the properties that it does not have. */
+export async function readUnitProperties(
+  unit: string,
+  names: readonly string[],
+  probes: Pick<Probes, 'command'>,
+  deadline: Deadline,
+): Promise<ReadonlyMap<string, string>> {
+  const answer = await probes.command('systemctl', ['show', `--property=${names.join()}`, unit], deadline)
+  return new Map(answer.ok ? listAssignments(answer.value.stdout) : [])
+}
+
+/** Why no boot starts a unit. */
+export type Unstarted = 'disabled' | 'masked'
+
+const starters: readonly string[] = ['WantedBy', 'RequiredBy', 'UpheldBy', 'BoundBy', 'TriggeredBy']
+
+/** undefined if a boot may start the unit, or without systemd. The usual link spares the call of systemctl. */
+export async function findUnstarted(
+  unit: string,
+  isRunning: boolean,
+  probes: Pick<Probes, 'command' | 'describeFile' | 'listFolder'>,
+  deadline: Deadline,
+): Promise<Unstarted | undefined> {
+  if (!(await probes.describeFile('/run/systemd/system')).ok) return undefined
+  const links = await listNames('/etc/systemd/system/multi-user.target.wants', 10_000, probes)
+  // A masked unit keeps its link.
+  if (isRunning && links.includes(unit)) return undefined
+  const shown = await readUnitProperties(
+    unit,
+    ['UnitFileState', 'ActiveState', ...starters],
+    probes,
+    deadline,
+  )
+  const state = shown.get('UnitFileState')
+  // Somebody may have started the program without its unit.
+  if (isRunning && shown.get('ActiveState') !== 'active') return undefined
+  return state === 'masked' || (state === 'disabled' && starters.every(each => !shown.get(each)))
+    ? state
+    : undefined
+}
+
+export const unitFolders: readonly string[] = ['/etc', '/usr/lib', '/lib'].map(
+  root => `${root}/systemd/system`,
+)
+
+/** A package or the administrator has installed this unit. */
+export async function hasUnitFile(unit: string, probes: Pick<Probes, 'describeFile'>): Promise<boolean> {
+  const files = unitFolders.map(folder => probes.describeFile(`${folder}/${unit}`))
+  return (await Promise.all(files)).some(({ ok }) => ok)
+}
+
+/** `Tue 2023-11-14 22:13:20 UTC`: `runCommand` gives systemctl this time zone. */
+function readTime(text: string): number | undefined {
+  const [, date, time] = /^\w{3} (\d{4}-\d\d-\d\d) (\d\d:\d\d:\d\d) UTC$/.exec(text) ?? []
+  return date === undefined ? undefined : Date.parse(`${date}T${time}Z`)
+}

@@ -1,0 +1,94 @@
+import type { Deadline } from '@lvs/plugin'
+import { quoteWord } from '@lvs/plugin/text'
+import { look } from '#core/action.ts'
+import type { Ruleset } from '#parsers/firewall/ruleset.ts'
+import { type Format, formats } from '#parsers/host/formats.ts'
+import { parseQueues, parseShaping, type Queue, type Shaping } from '#parsers/host/traffic-control.ts'
+import { noteGap } from '../gaps.ts'
+import { failure, valueIfOk } from '../outcome.ts'
+import type { Probes } from '../probes.ts'
+import { understandOutput } from './sources.ts'
+
+type Asking = Pick<Probes, 'command' | 'noteGap'>
+
+/** A host with containers may have filters on hundreds of interfaces. Its network cards come first. */
+const limit = 4
+
+/** A part of traffic control that drops or delays packets. */
+export interface Shaper extends Shaping {
+  readonly name: string
+  /** `netem`, `tbf`, `htb` */
+  readonly kind: string
+  /** The command that removes it. */
+  readonly removal: string
+}
+
+/** The shapers of these interfaces. Needs no privilege. */
+export async function readShapers(
+  names: readonly string[],
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Shaper[]> {
+  const queues = (await readQueues(probes, deadline)).filter(({ device }) => names.includes(device))
+  const ofQueues = queues.map(async (queue): Promise<Shaper[]> => {
+    const { kind, device: name, parent } = queue
+    // A low rate for a part of the traffic is the purpose of classes.
+    if (parent !== 'root' && kind !== 'netem') return []
+    const options = kind === 'htb' ? await readDefaultClass(queue, probes, deadline) : queue.options
+    const removal = `tc qdisc del dev ${quoteWord(name)} ${parent === 'root' ? parent : `parent ${parent}`}`
+    return [{ name, kind, removal, ...(kind === 'blackhole' ? { loss: 1 } : parseShaping(options)) }]
+  })
+  const found = (await Promise.all(ofQueues)).flat()
+  return found.filter(({ delay, loss, rate }) => (delay ?? loss ?? rate) !== undefined)
+}
+
+/** The filters of traffic control, as rules of a packet filter. Needs no privilege. */
+export async function readTcFilters(probes: Asking, deadline: Deadline): Promise<Ruleset> {
+  const queues = (await readQueues(probes, deadline)).filter(
+    ({ kind }) => kind === 'ingress' || kind === 'clsact',
+  )
+  if (queues.length > limit) {
+    const text = `${queues.length} interfaces may have filters, but the check reads only the first ${limit}`
+    const hint = [look('List them', 'tc qdisc show')]
+    noteGap('some filters of traffic control', failure('malformed', text, hint), probes)
+  }
+  const chains = queues.slice(0, limit).flatMap(({ kind, device }) =>
+    (kind === 'clsact' ? (['ingress', 'egress'] as const) : (['ingress'] as const)).map(async way => {
+      const { parseTcFilters } = await import('#parsers/firewall/parse-tc.ts')
+      return parseTcFilters(
+        await askTc(['filter', 'show', 'dev', device, way], formats.filters, probes, deadline),
+        device,
+        way,
+      )
+    }),
+  )
+  return Promise.all(chains)
+}
+
+async function readQueues(probes: Asking, deadline: Deadline): Promise<Queue[]> {
+  return parseQueues(await askTc(['qdisc', 'show'], formats.queues, probes, deadline))
+}
+
+/** The class of htb for all packets that no filter selects. */
+async function readDefaultClass(
+  { device, handle, options }: Queue,
+  probes: Asking,
+  deadline: Deadline,
+): Promise<string> {
+  const [, number] = / default (?:0x)?(\w+)/.exec(options) ?? []
+  const classes = await askTc(['class', 'show', 'dev', device], formats.classes, probes, deadline)
+  return classes.split('\n').find(line => line.startsWith(`class htb ${handle}${number} `)) ?? ''
+}
+
+/** Red Hat has tc in a package of its own. Without it, nobody has used it. */
+async function askTc(
+  argv: readonly string[],
+  format: Format,
+  probes: Asking,
+  deadline: Deadline,
+): Promise<string> {
+  const answer = await probes.command('tc', argv, deadline)
+  if (!answer.ok && answer.kind === 'missing') return ''
+  const output = understandOutput(['tc', ...argv], answer, format, probes)
+  return valueIfOk(output) ?? ''
+}

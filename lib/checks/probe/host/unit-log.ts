@@ -1,0 +1,90 @@
+/** The last lines of a unit in the journal. */
+
+import type { Deadline } from '@lvs/plugin'
+import { looksLikeError, nameError, unknownError } from '#parsers/foreign/errors.ts'
+import { readJournalValue } from '#parsers/log/formats/fields.ts'
+import { readFields } from '#parsers/log/parse-journal.ts'
+import type { Probes } from '../probes.ts'
+
+export interface UnitLine {
+  /** Milliseconds since the epoch. */
+  readonly time: number
+  readonly text: string
+  /** journald reports that it has dropped lines of the unit. */
+  readonly isLoss: boolean
+  readonly isError: boolean
+}
+
+/** The kind of an error that a program has logged. */
+export interface LoggedError {
+  readonly text: string
+  /** Its age. */
+  readonly seconds: number
+  /** The pools whose servers these lines name, if they name any. */
+  readonly pools?: readonly string[] | undefined
+}
+
+/**
+ * Newest first. Empty if this user may not read the journal.
+ * @param isPrinted only what the program has printed: a proxy sends each request to syslog
+ */
+export async function readUnitLog(
+  unit: string,
+  isPrinted: boolean,
+  probes: Pick<Probes, 'command'>,
+  deadline: Deadline,
+): Promise<UnitLine[]> {
+  const argv: string[] = [
+    ...['--no-pager', `_SYSTEMD_UNIT=${unit}`, ...(isPrinted ? ['_TRANSPORT=stdout'] : [])],
+    ...['+', `OBJECT_SYSTEMD_UNIT=${unit}`, '_TRANSPORT=driver'],
+    ...['--output=json', '--reverse', '--lines=300', '--output-fields=MESSAGE,PRIORITY,_TRANSPORT'],
+  ]
+  const answer = await probes.command('journalctl', argv, deadline)
+  return (answer.ok ? answer.value.stdout.split('\n') : []).flatMap((row): UnitLine | [] => {
+    const fields = readFields(row)
+    const [text, time] = [readJournalValue(fields?.MESSAGE), Number(fields?.__REALTIME_TIMESTAMP) / 1000]
+    if (fields === undefined || text === undefined || Number.isNaN(time)) return []
+    const isLoss: boolean = fields._TRANSPORT === 'driver'
+    const isError: boolean = Number(fields.PRIORITY) <= 3 || looksLikeError(text.slice(0, 1_000))
+    return { time, text, isLoss, isError: isError && !isLoss }
+  })
+}
+
+/** The errors since a time. A proxy that fails to start begins with the reason, and ends with a summary. */
+export function selectErrors(lines: readonly UnitLine[], since: number): UnitLine[] {
+  const isSummary =
+    /Error\(s\) found|Fatal errors|Some protocols failed|test failed|still could not|Loading failure|exit-on-failure|Failed to load worker/
+  // MariaDB logs this for each connection of a check.
+  const isOurs = /Access denied for user ''@/
+  return lines.filter(
+    ({ isError, time, text }) => isError && time >= since && !isSummary.test(text) && !isOurs.test(text),
+  )
+}
+
+export function findLastError(
+  lines: readonly UnitLine[],
+  since: number,
+  now: number,
+  declared?: ReadonlySet<string>,
+): LoggedError | undefined {
+  return findFrequentError(selectErrors(lines, since).slice(0, 1), now, declared)
+}
+
+/** Only so many errors count, so that a new kind soon replaces an older one. */
+export const mostErrors: number = 50
+
+/**
+ * The most frequent kind, with the age of its last line. Any known kind comes before the unknown ones.
+ * @param errors the newest first
+ */
+export function findFrequentError(
+  errors: readonly Pick<UnitLine, 'time' | 'text'>[],
+  now: number,
+  declared?: ReadonlySet<string>,
+): LoggedError | undefined {
+  const kinds = [...Map.groupBy(errors.slice(0, mostErrors), ({ text }) => nameError(text, declared))]
+  const weigh = ([kind, { length }]: (typeof kinds)[number]): number => (kind === unknownError ? 0 : length)
+  const [text, [last] = []] = kinds.toSorted((one, other) => weigh(other) - weigh(one))[0] ?? []
+  if (text === undefined || last === undefined) return undefined
+  return { text, seconds: Math.max(0, Math.round((now - last.time) / 1000)) }
+}

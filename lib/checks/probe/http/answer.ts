@@ -1,0 +1,105 @@
+import { formatSize } from '@lvs/plugin/text'
+import type { Hint } from '#core/action.ts'
+import type { Flaw } from '#parsers/http/flaws.ts'
+import type { Head, Header } from '#parsers/http/head.ts'
+import type { HeadLimits } from '#parsers/http/response.ts'
+import { countGarbage } from '../force-gc.ts'
+import { type Failure, type FailureKind, overLimit } from '../outcome.ts'
+import { BoundedBytes, noBytes } from './bounded-bytes.ts'
+import type { HttpRequest } from './request.ts'
+import { Finder } from './stream-search.ts'
+
+const usualLimits = { lines: 400, bytes: 65_536 }
+const beginningBytes = 4_096
+/** The objects for one piece. */
+const pieceBytes = 400
+/** The content codings of IANA. Clients ignore others, such as `none` or `UTF-8`. */
+const compressions = /\b(?:aes128gcm|br|compress|dcb|dcz|deflate|exi|gzip|zstd)\b/i
+
+/** Collects one answer within the limits of its request, for each version of HTTP. */
+export class HttpAnswer {
+  /** 0 until the headers are complete. */
+  status = 0
+  statusLine = ''
+  headers: readonly Header[] = []
+  /** Its Content-Encoding, if the body is compressed. */
+  encoding: string | undefined
+  readonly flaws = new Set<Flaw>()
+  /** All bytes that have come, and those of the body. */
+  bytes = 0
+  bodyBytes = 0
+  isCut = false
+  /** The server has begun the connection as HTTP/2 requires. */
+  isHttp2 = false
+  /** Enough was read. */
+  isComplete = false
+  problem: Pick<Failure, 'kind' | 'text' | 'hint'> | undefined
+  readonly headLimits: HeadLimits
+  readonly #asked: HttpRequest
+  #limit = 0
+  #body: BoundedBytes | undefined
+  #finder: Finder | undefined
+
+  constructor(asked: HttpRequest) {
+    this.#asked = asked
+    this.headLimits = asked.maxHead ?? usualLimits
+  }
+
+  get body(): Buffer {
+    return this.#body?.bytes ?? noBytes
+  }
+
+  get found(): string[] | undefined {
+    return this.#finder && this.#asked.sought?.filter((_, at) => this.#finder?.found[at])
+  }
+
+  /** How far the answer has come. */
+  get progress(): string {
+    if (this.status > 0) return `after ${this.bodyBytes} bytes of the body`
+    return this.bytes > 0 ? 'before the end of the headers' : 'without an answer'
+  }
+
+  /** Returns false if the body is not needed. */
+  takeHead({ status, statusLine, headers }: Head): boolean {
+    Object.assign(this, { status, statusLine, headers })
+    const encoding = headers.find(header => header[0] === 'content-encoding')?.[1] ?? 'identity'
+    if (compressions.test(encoding)) this.encoding = encoding
+    else if (encoding.toLowerCase() !== 'identity') this.flaws.add('content-encoding')
+    const { method, readBody, sought, maxBody, maxKept = maxBody } = this.#asked
+    if (sought !== undefined && this.encoding === undefined) this.#finder = new Finder(sought)
+    this.#limit = this.#finder === undefined ? maxKept : maxBody
+    this.#body = new BoundedBytes(this.#finder === undefined ? maxKept : beginningBytes)
+    this.isComplete = !readBody || method === 'HEAD'
+    return !this.isComplete
+  }
+
+  /** Returns false if the body has reached its limit. */
+  addBody(piece: Buffer): boolean {
+    countGarbage(pieceBytes)
+    const room = this.#limit - this.bodyBytes
+    const allowed = piece.length > room ? piece.subarray(0, room) : piece
+    this.#body?.add(allowed)
+    this.#finder?.add(allowed)
+    this.bodyBytes += piece.length
+    this.isCut = this.isComplete = piece.length > room
+    return !this.isCut
+  }
+
+  refuse(text: string, hint?: Hint, kind: FailureKind = 'malformed'): void {
+    this.problem ??= { kind, text, hint }
+  }
+
+  /** Stops reading, because the headers exceed this limit. */
+  exceed(limit: keyof HeadLimits, max: number = this.headLimits[limit]): void {
+    this.problem ??= overLimit('the headers exceed', limit === 'lines' ? `${max} lines` : formatSize(max))
+  }
+}
+
+/** One version of HTTP on an open connection. It sends the request, and fills an HttpAnswer. */
+export interface Speaker {
+  /** Gets each part that the server sends. */
+  add(part: Buffer): void
+  /** The connection has ended. Resolves when the answer has all that has come. */
+  finish(isReset: boolean): Promise<void> | void
+  close?(): void
+}

@@ -1,0 +1,75 @@
+import type { Transform } from 'node:stream'
+import { constants, createBrotliDecompress, createGunzip, createInflate, createInflateRaw } from 'node:zlib'
+import { quote } from '@lvs/plugin/text'
+import { countGarbage } from '../force-gc.ts'
+import { BoundedBytes } from './bounded-bytes.ts'
+
+/** A decoded body, or the original one with the reason why it could not be decoded. */
+interface Decoded {
+  readonly body: Buffer
+  /** True if this is only the beginning of the body. */
+  readonly bodyCut: boolean
+  readonly decodeProblem?: string
+  /** The body may be valid, but the check has no decoder for it. */
+  readonly lacksDecoder?: boolean
+}
+
+/**
+ * Decodes a body, up to `limit` bytes: a small answer may unpack to gigabytes.
+ * @param cut the body is incomplete: decode as much as possible
+ */
+export function decode(body: Buffer, encoding: string, limit: number, cut: boolean): Promise<Decoded> {
+  const decoded = queue.then(() => decodeNow(body, encoding, limit, cut))
+  queue = Promise.allSettled([decoded]).then(() => undefined)
+  return decoded
+}
+
+/** One body after the other, because a few bytes of Brotli can demand a window of 16 MB. */
+let queue = Promise.resolve()
+
+function decodeNow(body: Buffer, encoding: string, limit: number, cut: boolean): Promise<Decoded> {
+  const name = encoding.trim().toLowerCase()
+  return new Promise(resolve => {
+    const stream = createDecoder(name, body, cut)
+    const giveUp = (decodeProblem: string) =>
+      resolve({ body, bodyCut: cut, decodeProblem, lacksDecoder: stream === undefined })
+    if (stream === undefined) return giveUp(`content-encoding ${quote(name)} is not supported`)
+    const kept = new BoundedBytes(limit)
+    const settle = (bodyCut: boolean) => resolve({ body: kept.bytes, bodyCut })
+    stream.on('data', (part: Buffer) => {
+      kept.add(part)
+      countGarbage(part.length)
+      if (!kept.isCut) return
+      settle(true)
+      stream.destroy()
+    })
+    stream.once('end', () => settle(cut))
+    stream.once('error', error => giveUp(`the body is not valid ${name} (${error.message})`))
+    stream.end(name === 'br' ? narrowWindow(body, limit) : body)
+  })
+}
+
+function createDecoder(name: string, body: Buffer, cut: boolean): Transform | undefined {
+  if (name === 'br')
+    return createBrotliDecompress(cut ? { finishFlush: constants.BROTLI_OPERATION_FLUSH } : {})
+  const flush = cut ? { finishFlush: constants.Z_SYNC_FLUSH } : {}
+  if (name === 'gzip' || name === 'x-gzip') return createGunzip(flush)
+  if (name !== 'deflate') return undefined
+  // Some servers send no zlib header, and browsers accept that.
+  return hasZlibHeader(body) ? createInflate(flush) : createInflateRaw(flush)
+}
+
+/**
+ * Brotli fills its whole window before it returns anything. The first four bits of a stream set the size (RFC 7932, 9.1), which
+ * has no effect on the bytes before the window is full.
+ */
+function narrowWindow(body: Buffer, limit: number): Buffer {
+  const [first = 0] = body
+  const needed = Math.max(1, Math.ceil(Math.log2(limit + 65_536)) - 17)
+  if ((first & 1) === 0 || ((first >> 1) & 7) <= needed) return body
+  return Buffer.concat([Buffer.of((first & 0xf1) | (needed << 1)), body.subarray(1)])
+}
+
+function hasZlibHeader(body: Buffer): boolean {
+  return ((body[0] ?? 0) & 0x0f) === 8
+}

@@ -1,0 +1,139 @@
+import { type Deadline, raceDeadline, remaining } from '@lvs/plugin'
+import { codeOf } from '@lvs/plugin/text'
+import type { Flaw } from '#parsers/http/flaws.ts'
+import { countGarbage } from '../force-gc.ts'
+import { connect } from '../net/connection.ts'
+import type { Connection, ConnectionFacts, Timed } from '../net/connection-facts.ts'
+import { closeCleanly } from '../net/hang-up.ts'
+import { explainSocketError, noAnswer } from '../net/socket-error.ts'
+import { type Failure, failure, type Outcome, success } from '../outcome.ts'
+import { HttpAnswer, type Speaker } from './answer.ts'
+import { speakHttp1 } from './http1.ts'
+import { findRequestProblem, type HttpRequest } from './request.ts'
+
+/**
+ * An answer. Times in ms, from the start of the connection: resolving the name and loading TLS or HTTP/2
+ * are not the server's time.
+ */
+export interface HttpReply extends Timed {
+  readonly connection: ConnectionFacts
+  /** `HTTP/1.1 200 OK` */
+  readonly statusLine: string
+  readonly status: number
+  /** In the order they came, with names in lower case. */
+  readonly headers: readonly (readonly [name: string, value: string])[]
+  readonly firstByteMs: number
+  /** Bytes of the body before it was decoded. */
+  readonly bodyBytes: number
+  /** True if the body is longer than `maxBody`. */
+  readonly bodyCut: boolean
+  /** The decoded body; only its beginning if `found` is set. */
+  readonly body: Buffer
+  /** The texts of `sought` that the body contains. */
+  readonly found?: readonly string[]
+  /** Why the body could not be decoded. */
+  readonly decodeProblem?: string
+  readonly lacksDecoder?: boolean
+  /** The answer breaks these rules of HTTP, but clients accept it. */
+  readonly flaws?: readonly Flaw[]
+}
+
+/** Sends one request and reads the answer, up to `maxBody` bytes of it. It does not follow redirects. */
+export async function request(asked: HttpRequest, deadline: Deadline): Promise<Outcome<HttpReply>> {
+  const problem = findRequestProblem(asked)
+  if (problem !== undefined) return failure('denied', `the request cannot be sent: ${problem}`)
+  const http2 = asked.version === '2' ? await import('./http2.ts') : undefined
+  const opened = await connect({ ...asked.target, isHttp: true }, deadline)
+  if (!opened.ok) return opened
+  const { socket, facts } = opened.value
+  const answer = new HttpAnswer(asked)
+  const isHttp2 = http2 !== undefined && (facts.tls === undefined || facts.tls.protocol === 'h2')
+  const speak = isHttp2 ? http2.speakHttp2 : speakHttp1
+  const reply = await exchange(update => speak(asked, answer, socket, update), answer, opened.value, deadline)
+  closeCleanly(socket)
+  // Without TLS, only a try shows whether a server speaks HTTP/2.
+  if (isHttp2 && facts.tls === undefined && !answer.isHttp2 && !reply.ok && reply.kind !== 'timeout')
+    return request({ ...asked, version: '1.1' }, deadline)
+  const { encoding } = answer
+  if (!reply.ok || encoding === undefined || reply.value.body.length === 0) return reply
+  const { decode } = await import('./decode.ts')
+  const { body, bodyCut } = reply.value
+  return success({
+    ...reply.value,
+    ...(await decode(body, encoding, asked.maxKept ?? asked.maxBody, bodyCut)),
+  })
+}
+
+async function exchange(
+  speak: (update: () => void) => Speaker,
+  answer: HttpAnswer,
+  { socket, facts }: Connection,
+  deadline: Deadline,
+): Promise<Outcome<HttpReply>> {
+  const expire = (): Failure => {
+    if (answer.status === 0) return noAnswer(deadline, facts)
+    const text = `the body was incomplete after ${deadline.seconds} s: ${answer.bodyBytes} bytes received`
+    return failure('timeout', text, undefined, facts)
+  }
+  let speaker: Speaker | undefined
+  const reply = await raceDeadline<Outcome<HttpReply>>(deadline, expire, settle => {
+    const began = deadline.elapsed() - facts.connectMs - (facts.tlsMs ?? 0)
+    let firstByteMs: number | undefined
+    const end = (outcome: Outcome<HttpReply>) => {
+      socket.pause()
+      settle(outcome)
+    }
+    const update = () => {
+      const now = deadline.elapsed() - began
+      const { isComplete, problem } = answer
+      if (answer.status > 0 || !answer.isHttp2) firstByteMs ??= now
+      if (isComplete) end(success(describeReply(answer, facts, firstByteMs ?? now, now)))
+      else if (problem !== undefined) end(failure(problem.kind, problem.text, problem.hint, facts))
+      // Fast servers can keep this process so busy that no timer fires.
+      else if (remaining(deadline) === 0) end(expire())
+    }
+    const close = async (verb: 'closed' | 'reset') => {
+      await speaker?.finish(verb === 'reset')
+      answer.refuse(`the server ${verb} the connection ${answer.progress}`, undefined, 'closed')
+      update()
+    }
+    socket.on('data', (part: Buffer) => {
+      answer.bytes += part.length
+      countGarbage(part.length)
+      speaker?.add(part)
+      update()
+    })
+    socket.on('end', () => close('closed'))
+    socket.on('error', error => {
+      // HTTP/2 may still write after the server has sent its whole answer and closed the connection.
+      if (['ECONNRESET', 'EPIPE'].includes(codeOf(error))) void close('reset')
+      else end(explainSocketError(error, deadline, facts))
+    })
+    speaker = speak(update)
+  })
+  speaker?.close?.()
+  return reply
+}
+
+function describeReply(
+  answer: HttpAnswer,
+  connection: ConnectionFacts,
+  firstByteMs: number,
+  totalMs: number,
+): HttpReply {
+  const { status, statusLine, headers, bodyBytes, isCut: bodyCut, body, found } = answer
+  const flaws = answer.flaws.size > 0 ? [...answer.flaws] : undefined
+  return {
+    connection,
+    status,
+    statusLine,
+    headers,
+    firstByteMs,
+    totalMs,
+    bodyBytes,
+    bodyCut,
+    body,
+    found,
+    flaws,
+  }
+}

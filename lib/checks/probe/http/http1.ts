@@ -1,0 +1,41 @@
+import type { Socket } from 'node:net'
+import { fix } from '#core/action.ts'
+import { type Listener, ResponseParser } from '#parsers/http/response.ts'
+import { release } from '../force-gc.ts'
+import type { HttpAnswer, Speaker } from './answer.ts'
+import { formatRequest, type HttpRequest } from './request.ts'
+
+const tlsAlert = 0x15
+/** The type, the flags and the stream of the first frame of HTTP/2: SETTINGS. */
+const http2Settings = '\x04\0\0\0\0\0'
+
+export function speakHttp1(asked: HttpRequest, answer: HttpAnswer, socket: Socket): Speaker {
+  let beginning: string | undefined
+  const listener: Listener = {
+    onHead: head => answer.takeHead(head),
+    onBody: piece => answer.addBody(piece),
+    onEnd: () => {
+      answer.isComplete = true
+    },
+    onLimit: limit => answer.exceed(limit),
+    onProblem: (text, isOtherProtocol) => {
+      if (!isOtherProtocol) answer.refuse(text)
+      // A server that expects TLS may refuse a plain request like that.
+      else if (beginning?.charCodeAt(0) === tlsAlert)
+        answer.refuse('the answer is a TLS alert', [fix('This port speaks TLS: add -S')])
+      else if (beginning?.endsWith(http2Settings))
+        answer.refuse('the answer is HTTP/2', [fix('This port speaks only HTTP/2: add --http-version 2')])
+      else answer.refuse(text, [fix('Use -S if the port uses TLS, or --tcp for another protocol')])
+    },
+  }
+  const parser = new ResponseParser(listener, answer.headLimits, answer.flaws)
+  socket.write(formatRequest(asked), 'latin1')
+  return {
+    add: part => {
+      beginning ??= part.toString('latin1', 0, 9)
+      parser.add(part)
+      release(part)
+    },
+    finish: isReset => parser.finish(isReset),
+  }
+}

@@ -1,0 +1,57 @@
+import { fieldValue, token } from '#parsers/http/head.ts'
+import type { HeadLimits } from '#parsers/http/response.ts'
+import type { Target } from '../net/target.ts'
+
+/** One HTTP request on a connection of its own. */
+export interface HttpRequest {
+  readonly target: Target
+  /** Default: 1.1. If the server does not speak HTTP/2, the request uses 1.1. */
+  readonly version?: '1.0' | '1.1' | '2'
+  readonly method: string
+  /** Path and query, percent-encoded, beginning with `/`. For a proxy, the whole URL. */
+  readonly path: string
+  readonly headers: readonly (readonly [name: string, value: string])[]
+  readonly body?: string
+  /** False: the connection is closed after the headers. */
+  readonly readBody: boolean
+  /** The limit for the body, as it comes and when it is decoded. */
+  readonly maxBody: number
+  /** A lower limit for a body that has to be in memory as a whole. */
+  readonly maxKept?: number
+  readonly maxHead?: HeadLimits
+  /** Only the beginning of the body is needed, and whether it contains these texts. */
+  readonly sought?: readonly string[]
+}
+
+/** Servers expect a length with these methods, even without a body. */
+const methodsWithBody = ['POST', 'PUT', 'PATCH', 'QUERY', 'PROPFIND', 'PROPPATCH']
+/** RFC 9113, 8.2.2. The check refuses the others of their kind for each version. */
+const notForHttp2 = /^(?:proxy-connection:|http2-settings:|te:(?!trailers$)|host:$)/i
+
+/** Why a request cannot be sent. No part of it may add a line. */
+export function findRequestProblem({ version, method, path, headers }: HttpRequest): string | undefined {
+  if (!token.test(method)) return 'invalid method'
+  if (!/^(?:https?:)?\/[\x21-\xff]*$/i.test(path)) return 'invalid path'
+  for (const [name, value] of headers) {
+    if (!token.test(name)) return 'invalid name of a header'
+    if (!fieldValue.test(value)) return `invalid ${name} header`
+    if (version === '2' && notForHttp2.test(`${name}:${value}`))
+      return `HTTP/2 does not allow this ${name} header`
+  }
+  return headers.filter(([name]) => name.toLowerCase() === 'host').length > 1
+    ? 'it has two Host headers'
+    : undefined
+}
+
+/** The bytes of a request of HTTP/1, one character for each. */
+export function formatRequest({ version, method, path, headers, body = '' }: HttpRequest): string {
+  let [host, others] = ['', '']
+  for (const [name, value] of headers) {
+    if (name.toLowerCase() === 'host') host = `host: ${value}\r\n`
+    else others += `${name}: ${value}\r\n`
+  }
+  const content = body && Buffer.from(body).toString('latin1')
+  if (content !== '' || methodsWithBody.includes(method)) others += `content-length: ${content.length}\r\n`
+  const line = `${method} ${path} HTTP/${version === '1.0' ? version : '1.1'}`
+  return `${line}\r\n${host}connection: close\r\n${others}\r\n${content}`
+}

@@ -1,0 +1,62 @@
+/** The shortest harmless exchange that shows whether a server serves its clients. */
+
+import { type Deadline, raceDeadline } from '@lvs/plugin'
+import { quote } from '@lvs/plugin/text'
+import { readSmtpGreeting } from '#parsers/exchange/smtp.ts'
+import { type Protocol, productNames, type Standing } from '#parsers/exchange/standing.ts'
+import { failure, type Outcome, success } from '../../outcome.ts'
+import { connect } from '../connection.ts'
+import type { ConnectionFacts, Timed } from '../connection-facts.ts'
+import { noAnswer } from '../socket-error.ts'
+import type { Exchange, Target } from '../target.ts'
+import { Line } from './line.ts'
+import { askMysql } from './mysql.ts'
+import { askPostgresql } from './postgresql.ts'
+import { askRedis } from './redis.ts'
+
+const dialogues: Readonly<Record<Protocol, (line: Line, exchange: Exchange) => Promise<Standing>>> = {
+  postgresql: askPostgresql,
+  mysql: askMysql,
+  redis: askRedis,
+  smtp: line => line.read(heard => readSmtpGreeting(heard, line.ownAddress)),
+}
+
+export async function runExchange(
+  target: Target,
+  exchange: Exchange,
+  deadline: Deadline,
+): Promise<Outcome<Timed & { readonly connection: ConnectionFacts; readonly standing: Standing }>> {
+  const { protocol, password } = exchange
+  // Loading takes longer than most answers, so it must not count as the time of the server.
+  if (protocol === 'postgresql' && password !== undefined) await import('pg')
+  if (protocol === 'mysql' && (password ?? target.tls) !== undefined) await import('mysql2')
+  const startsPlain: boolean = protocol === 'postgresql' || protocol === 'mysql'
+  const first: Target = startsPlain ? { ...target, tls: undefined } : target
+  const opened = await connect(first, deadline)
+  if (!opened.ok) return opened
+  const { connectMs, tlsMs = 0 } = opened.value.facts
+  const began: number = deadline.elapsed()
+  const line = new Line(opened.value, target, deadline)
+  const last = await raceDeadline<Outcome<Standing>>(
+    deadline,
+    () => noAnswer(deadline, line.facts),
+    settle => {
+      line.onFailure = problem =>
+        settle(problem.kind === 'closed' && line.known ? success(line.known) : problem)
+      dialogues[protocol](line, exchange).then(
+        standing => settle(success(standing)),
+        error => line.reportInvalid(error),
+      )
+    },
+  )
+  const { served } = line
+  const outcome: Outcome<Standing> = last.ok || served === undefined ? last : success(served.standing)
+  const totalMs: number = connectMs + tlsMs + (served?.elapsed ?? deadline.elapsed()) - began - line.ownMs
+  line.leave()
+  if (line.distrust !== undefined) return line.distrust
+  if (!outcome.ok) return outcome
+  const { kind, words = '' } = outcome.value
+  if (kind !== 'foreign') return success({ connection: line.facts, standing: outcome.value, totalMs })
+  const text: string = `the answer is not ${productNames[protocol]}: ${quote(words, 40)}`
+  return failure('malformed', text, undefined, line.facts)
+}

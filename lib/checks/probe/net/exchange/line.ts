@@ -1,0 +1,178 @@
+import type { Socket } from 'node:net'
+import { Duplex } from 'node:stream'
+import type { Deadline } from '@lvs/plugin'
+import { formatSize } from '@lvs/plugin/text'
+import type { Condition } from '#parsers/exchange/condition.ts'
+import type { Reader, Standing } from '#parsers/exchange/standing.ts'
+import { admitMessage } from '#parsers/foreign/admit.ts'
+import { type Failure, failure, overLimit } from '../../outcome.ts'
+import { pause, waitAtMost } from '../../pause.ts'
+import type { Connection, ConnectionFacts } from '../connection-facts.ts'
+import { closeCleanly, hangUp } from '../hang-up.ts'
+import { explainSocketError } from '../socket-error.ts'
+import type { Target } from '../target.ts'
+
+/** Why we stop reading an answer, in our own words. */
+export class OwnReason extends Error {}
+
+/** Of all answers together. Real servers send less than a tenth. */
+const mostBytes = 16_384
+/** The same with the answers about the condition of a database, and the time that these may take. */
+const mostConditionBytes = 131_072
+const conditionMs = 3_000
+
+/** The connection of one exchange. After a failure, its promises stay open, and `onFailure` ends the exchange. */
+export class Line {
+  facts: ConnectionFacts
+  /** All that the server has sent since the last request. */
+  heard: Buffer = Buffer.alloc(0)
+  /** The result if the server closes the connection now. */
+  known: Standing | undefined
+  /** The server has served the check at this time. No later failure changes that. */
+  served: { readonly standing: Standing; readonly elapsed: number } | undefined
+  /** The target demands TLS, but the server has none, or none that this host trusts. It must get no password. */
+  distrust: Failure | undefined
+  lastWords: string | undefined
+  /** This host has needed so long to prepare TLS. */
+  ownMs: number = 0
+  onFailure: (problem: Failure) => void = () => undefined
+  readonly ownAddress: string
+  readonly target: Target
+  readonly #deadline: Deadline
+  #socket: Socket
+  #bytes = 0
+  #state: 'silent' | 'spoken' | 'left' = 'silent'
+  #onData: ((part: Buffer) => void) | undefined
+
+  constructor({ socket, facts }: Connection, target: Target, deadline: Deadline) {
+    this.facts = facts
+    this.target = target
+    this.ownAddress = socket.localAddress ?? ''
+    this.#deadline = deadline
+    this.#socket = socket.setNoDelay()
+    this.#listen()
+  }
+
+  send(words: string | Buffer): void {
+    if (this.#state === 'left') return
+    this.#state = 'spoken'
+    this.heard = Buffer.alloc(0)
+    this.#socket.write(words)
+  }
+
+  read<T>(reader: Reader<T>): Promise<T> {
+    return new Promise(resolve => {
+      this.#onData = () => {
+        const value: T | undefined = reader(this.heard)
+        if (value !== undefined) resolve(value)
+      }
+      this.#onData(this.heard)
+    })
+  }
+
+  async addCondition(standing: Standing, ask: () => Promise<Condition>): Promise<Standing> {
+    const unread: Standing = { ...standing, condition: { isUnread: true } }
+    this.known = unread
+    this.served = { standing: unread, elapsed: this.#deadline.elapsed() }
+    const condition: Condition | undefined = await waitAtMost(conditionMs, ask())
+    return condition === undefined ? unread : { ...standing, condition }
+  }
+
+  wait(milliseconds: number): Promise<void> {
+    return pause(milliseconds, this.#deadline)
+  }
+
+  /** Turns on TLS if the server offers it, as the usual clients do. Only `target.tls` makes the certificate count. */
+  async secure(isOffered: boolean): Promise<void> {
+    const { tls: demanded, host } = this.target
+    if (!isOffered) {
+      this.distrust = demanded && failure('refused', 'the server does not offer TLS', undefined, this.facts)
+      return
+    }
+    const began: number = this.#deadline.elapsed()
+    const { prepare, secure, systemRoots } = await import('../tls.ts')
+    const ca: string | undefined = demanded?.verify ? (demanded.ca ?? systemRoots()) : undefined
+    const request = { serverName: host, ...demanded, ca, verify: false }
+    const context = prepare(request)
+    this.ownMs = this.#deadline.elapsed() - began
+    if (!context.ok) return this.#stop(context)
+    if (this.#state === 'left') return this.#stop()
+    this.#socket.off('data', this.#receive).off('close', this.#close)
+    const plain: Connection = { socket: this.#socket, facts: this.facts }
+    const secured = await secure(plain, request, context.value, this.#deadline, closeCleanly)
+    if (secured === 'issuer unknown') throw new RangeError('an unverified certificate needs no issuer')
+    if (!secured.ok) return this.#stop(secured)
+    const { socket, facts } = secured.value
+    this.#socket = socket
+    this.#listen()
+    if (demanded !== undefined) this.facts = facts
+    if (demanded?.verify && facts.tls?.problem !== undefined)
+      this.distrust = failure('untrusted', facts.tls.problem, facts.tls.hint, facts)
+  }
+
+  /** A stream for a library. It gets only the permitted bytes, and its exceptions end only this exchange. */
+  lend(): Duplex {
+    const stream = new Duplex({
+      read: () => undefined,
+      write: (part: Buffer, _, done) => {
+        this.send(part)
+        done()
+      },
+    })
+    this.#onData = part => stream.emit('data', part)
+    return stream
+  }
+
+  leave(): void {
+    if (this.#state === 'silent') hangUp(this.#socket, { ...this.target, tls: undefined }, this.heard)
+    else closeCleanly(this.#socket, this.lastWords)
+    this.#state = 'left'
+  }
+
+  /** The libraries for databases quote the server in their errors. */
+  reportInvalid(error: unknown): void {
+    const message: string = error instanceof Error ? error.message : 'an unknown error'
+    const reason: string = error instanceof OwnReason ? message : admitMessage(message)
+    this.onFailure(failure('malformed', `the answer is invalid (${reason})`, undefined, this.facts))
+  }
+
+  #listen(): void {
+    this.#socket.on('data', this.#receive).on('close', this.#close)
+    this.#socket.on('error', error => this.onFailure(explainSocketError(error, this.#deadline, this.facts)))
+  }
+
+  readonly #receive = (read: Buffer): void => {
+    const limit: number = this.served === undefined ? mostBytes : mostConditionBytes
+    const part: Buffer = read.subarray(0, Math.max(0, limit - this.#bytes))
+    this.#bytes += read.length
+    if (this.#bytes > limit) {
+      this.#socket.pause()
+      // The bytes within the limit come first: they may show another protocol.
+      setImmediate(() => this.onFailure(overLimit('the answer exceeds', formatSize(limit), this.facts)))
+    }
+    try {
+      this.heard = Buffer.concat([this.heard, part])
+      this.#onData?.(part)
+    } catch (error) {
+      this.#socket.pause()
+      this.reportInvalid(error)
+    }
+  }
+
+  readonly #close = (): void => {
+    const when: string = this.#bytes === 0 ? 'without sending anything' : 'before its answer was complete'
+    const problem: Failure = failure(
+      'closed',
+      `the server closed the connection ${when}`,
+      undefined,
+      this.facts,
+    )
+    // The last answer may still be on its way through a library.
+    setImmediate(() => this.onFailure(problem))
+  }
+
+  #stop(problem?: Failure): Promise<never> {
+    if (problem !== undefined) this.onFailure(problem)
+    return new Promise(() => undefined)
+  }
+}

@@ -1,0 +1,70 @@
+import type { ConnectionOptions, RowDataPacket } from 'mysql2'
+import { confirmStall } from '#parsers/exchange/condition.ts'
+import { classifyMysql, quit, readMysqlGreeting } from '#parsers/exchange/mysql.ts'
+import { askMysqlCondition, type Query } from '#parsers/exchange/mysql-condition.ts'
+import { describeError, type Standing, serves } from '#parsers/exchange/standing.ts'
+import { answerBytes } from '#parsers/greeting/mysql.ts'
+import type { Exchange } from '../target.ts'
+import type { Line } from './line.ts'
+
+/** mysql2 would break off the handshake with these plugins, and the server counts that. It does not count a wrong answer. */
+const authPlugins: ConnectionOptions['authPlugins'] = Object.fromEntries(
+  [...answerBytes]
+    .filter(([name]) => name !== 'sha256_password')
+    .map(([name, bytes]) => [name, () => () => Buffer.alloc(bytes)]),
+)
+
+/** Without a password, the greeting is all that the server shows. hang-up.ts then completes the handshake. */
+export async function askMysql(line: Line, exchange: Exchange): Promise<Standing> {
+  const offer: boolean | Standing = await line.read(heard => readMysqlGreeting(heard, line.ownAddress))
+  if (typeof offer !== 'boolean') return offer
+  if (!offer) await line.secure(false)
+  if (line.distrust !== undefined || (exchange.password ?? line.target.tls) === undefined) return serves
+  const standing: Standing = await logIn(line, exchange, offer)
+  return exchange.password === undefined && standing.kind === 'refuses us' ? serves : standing
+}
+
+async function logIn(line: Line, exchange: Exchange, offersTls: boolean): Promise<Standing> {
+  const { user = '', password, asksCondition } = exchange
+  const { createConnection } = await import('mysql2')
+  const [greeting, stream] = [line.heard, line.lend()]
+  const connection = createConnection({
+    ...{ stream, user, password, authPlugins, allowPublicKeyRetrieval: true },
+    ...{ ssl: offersTls ? {} : undefined, flags: ['-LOCAL_FILES'], connectTimeout: 0, disableEval: true },
+  })
+  const startTLS = (done: () => void): Promise<void> =>
+    line
+      .secure(true)
+      .then(() => {
+        // The handshake must end even with a server that is not trusted.
+        if (line.distrust !== undefined) Object.assign(connection.config, { user: '', password: undefined })
+        done()
+      })
+      .catch(error => line.reportInvalid(error))
+  Object.assign(connection, { startTLS })
+  const query: Query = statement =>
+    new Promise((resolve, reject) => {
+      connection.query<RowDataPacket[]>(statement, (error, rows) => (error ? reject(error) : resolve(rows)))
+    })
+  const standing: Standing = await new Promise(resolve => {
+    const fail = ({ errno, message }: Error & { errno?: number }): void =>
+      resolve(errno ? classifyMysql(errno, message, line.ownAddress) : describeError('unclear', message))
+    connection.on('error', fail).once('connect', () => {
+      line.lastWords = quit
+    })
+    // A rule of ProxySQL may send each SELECT to a replica.
+    connection.query<RowDataPacket[]>("SHOW GLOBAL VARIABLES LIKE 'read_only'", (error, rows) => {
+      if (error) return fail(error)
+      const flag: unknown = rows?.[0]?.Value
+      resolve({ ...serves, isReadOnly: flag === undefined ? undefined : `${flag}` !== 'OFF' })
+    })
+    stream.emit('data', greeting)
+  })
+  if (!asksCondition || password === undefined || standing.kind !== 'serves') return standing
+  return line.addCondition(standing, () =>
+    confirmStall(
+      () => askMysqlCondition(query, standing.isReadOnly),
+      ms => line.wait(ms),
+    ),
+  )
+}

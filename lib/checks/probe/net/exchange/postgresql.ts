@@ -1,0 +1,93 @@
+import type { Client } from 'pg'
+import { type Condition, confirmStall } from '#parsers/exchange/condition.ts'
+import {
+  classifyPostgresql,
+  isLoggedIn,
+  readLoginAnswer,
+  readSession,
+  readTlsOffer,
+  terminate,
+  tlsRequest,
+  writeStartup,
+} from '#parsers/exchange/postgresql.ts'
+import {
+  accessQuery,
+  conditionQuery,
+  type Row,
+  readPostgresqlCondition,
+  replicasQuery,
+} from '#parsers/exchange/postgresql-condition.ts'
+import { describeError, type Standing, serves } from '#parsers/exchange/standing.ts'
+import type { Exchange } from '../target.ts'
+import { type Line, OwnReason } from './line.ts'
+
+/** A setting of the role of the check does not concern the clients. */
+const readOnlyQuery: string = `SELECT pg_is_in_recovery() OR EXISTS (SELECT 1 FROM pg_settings
+WHERE name = 'default_transaction_read_only' AND setting = 'on' AND source NOT IN ('user', 'database user'))`
+
+export async function askPostgresql(line: Line, exchange: Exchange): Promise<Standing> {
+  const { password } = exchange
+  const [user, database] = [exchange.user || 'lvs_checks', exchange.database ?? 'postgres']
+  line.send(tlsRequest)
+  const offer: boolean | Standing = await line.read(readTlsOffer)
+  if (typeof offer !== 'boolean') return offer
+  await line.secure(offer)
+  if (line.distrust !== undefined) return serves
+  if (password !== undefined) return logIn(line, { ...exchange, user, password, database })
+  line.send(writeStartup(user, database))
+  const first: Standing = await line.read(readLoginAnswer)
+  if (!isLoggedIn(line.heard)) return first
+  line.known = first
+  line.lastWords = terminate
+  return line.read(readSession)
+}
+
+async function logIn(
+  line: Line,
+  { user, password = '', database, asksCondition }: Exchange,
+): Promise<Standing> {
+  const { Client, DatabaseError } = await import('pg')
+  const stream = Object.assign(line.lend(), {
+    setNoDelay: () => undefined,
+    connect: () => queueMicrotask(() => stream.emit('connect')),
+  })
+  // For a missing or empty setting, pg would read the environment and ~/.pgpass.
+  const client = new Client({
+    ...{ user, password: () => password, database, application_name: 'lvs-checks' },
+    ...{ stream: () => stream, ssl: false, sslnegotiation: 'postgres' },
+    types: { getTypeParser: () => String },
+  })
+  client.on('error', error => line.reportInvalid(error))
+  let challenges = 0
+  // Each challenge costs up to 100,000 hashes.
+  client.connection.prependListener('authenticationSASLContinue', () => {
+    if (++challenges > 1) throw new OwnReason('a second challenge for the password')
+  })
+  try {
+    await client.connect()
+    line.lastWords = terminate
+    const { rows } = await client.query({ text: readOnlyQuery, rowMode: 'array' })
+    const standing: Standing = { ...serves, isReadOnly: rows[0] && rows[0][0] === 't' }
+    // Without await, its errors do not reach the catch: the server has served.
+    return asksCondition
+      ? line.addCondition(standing, () =>
+          confirmStall(
+            () => askCondition(client),
+            ms => line.wait(ms),
+          ),
+        )
+      : standing
+  } catch (error) {
+    if (error instanceof DatabaseError) return classifyPostgresql(error.code ?? '', error.message ?? '')
+    return describeError('unclear', error instanceof Error ? error.message : '')
+  }
+}
+
+async function askCondition(client: Client): Promise<Condition> {
+  const ask = async (text: string): Promise<Row[]> => (await client.query<Row>(text)).rows
+  const [access] = await ask(accessQuery)
+  if (access?.allowed !== 't')
+    return { waiting: 'no privilege', stall: 'no privilege', replicas: 'no privilege' }
+  const [row = {}] = await ask(conditionQuery)
+  return readPostgresqlCondition(row, row.is_replica === 't' ? undefined : await ask(replicasQuery))
+}

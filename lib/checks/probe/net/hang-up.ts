@@ -1,0 +1,148 @@
+/** Ends each connection as a well-behaved client does. Servers log other ends as errors, and some block the address. */
+
+import type { Socket } from 'node:net'
+import { limitWaiting } from '@lvs/plugin/runner'
+import { replyToGreeting } from '#parsers/greeting/greeting.ts'
+import type { Reply, Turn } from '#parsers/greeting/turn.ts'
+import { countGarbage, release } from '../force-gc.ts'
+import { closing } from './closing.ts'
+import type { Target } from './target.ts'
+import { findHabit, nrpePort } from './usual-ports.ts'
+
+/** Milliseconds for each answer after the greeting, and for a server that owes none to close its side. */
+const waits = { answer: 2_000, close: 500 }
+/** Beyond these limits, a connection just ends: bytes of a greeting, bytes to skip, turns, and goodbyes at the same time. */
+export const limits = { greeting: 4_096, bytes: 65_536, turns: 4, connections: 500 }
+
+/**
+ * Ends a connection on which the probe has sent nothing. The greeting of the server chooses the last words, or else the port.
+ * @param heard what the probe has read already
+ */
+export function hangUp(socket: Socket, target: Target, heard: Buffer = Buffer.alloc(0)): void {
+  finish(socket, () => takeLeave(socket, target, heard))
+}
+
+/** Ends a connection on which the probe has spoken. With unread data, the kernel would send a reset. */
+export function closeCleanly(socket: Socket, lastWords?: string): void {
+  finish(socket, () => shutDown(socket, lastWords))
+}
+
+/** A closed socket stays in memory until a full collection. Without its listeners, the rest of the check does not. */
+export function disconnect(socket: Socket): void {
+  socket.destroy()
+  forget(socket)
+}
+
+function forget(socket: Socket): void {
+  socket.pause()
+  for (const event of ['connect', 'data', 'end', 'error']) socket.removeAllListeners(event)
+  socket.on('error', ignore)
+}
+
+const ignore = () => undefined
+
+function finish(socket: Socket, end: () => Promise<void>): void {
+  forget(socket)
+  if (socket.destroyed || closing.size >= limits.connections) return void socket.destroy()
+  const ended: Promise<void> = end()
+    .catch(ignore)
+    .then(() => {
+      closing.delete(ended)
+      disconnect(socket)
+    })
+  closing.add(ended)
+}
+
+async function takeLeave(plain: Socket, target: Target, heard: Buffer): Promise<void> {
+  const { startsWithTls, greetingMs } = findHabit(target.port)
+  const isUntouched: boolean = !('encrypted' in plain) && heard.length === 0 && plain.readableLength === 0
+  if (isUntouched && target.port === nrpePort) return leaveNrpe(plain, target)
+  const needsTls: boolean = isUntouched && (target.tls !== undefined || startsWithTls)
+  const socket: Socket = needsTls ? await addTls(plain, target) : plain
+  let turn: Turn | undefined = await awaitTurn(socket, replyToGreeting, target.isHttp ? 0 : greetingMs, heard)
+  for (let count = 1; turn?.next !== undefined && count <= limits.turns; count++) {
+    socket.write(turn.send ?? '')
+    turn = await awaitTurn(socket, turn.next, waits.answer)
+  }
+  await shutDown(socket, turn?.send)
+}
+
+async function leaveNrpe(plain: Socket, target: Target): Promise<void> {
+  const request = (await import('./nrpe.ts')).askNrpeVersion(target)
+  const socket: Socket = await addTls(plain, request.target)
+  socket.write(request.send)
+  await read(socket, waits.answer, () => true)
+  await shutDown(socket)
+}
+
+/** Accepts each certificate, because a goodbye contains no secret. */
+async function addTls(plain: Socket, { host, tls }: Target): Promise<Socket> {
+  const { prepare, startTls } = await import('./tls.ts')
+  const request = tls ?? { serverName: host, verify: false }
+  const context = prepare(request)
+  if (!context.ok || !plain.writable) return plain
+  const secured: Socket = startTls(plain, request, context.value).on('error', ignore)
+  await waitFor(secured, waits.answer, done => secured.once('secureConnect', done))
+  return secured
+}
+
+async function awaitTurn(
+  socket: Socket,
+  reply: Reply,
+  ms: number,
+  before: Buffer = Buffer.alloc(0),
+): Promise<Turn | undefined> {
+  let heard: Buffer = before
+  let turn: Turn | undefined = reply(heard)
+  if (turn !== undefined || ms === 0) return turn
+  await read(socket, ms, part => {
+    heard = Buffer.concat([heard, part])
+    turn = heard.length > limits.greeting ? {} : reply(heard)
+    return turn !== undefined
+  })
+  return turn
+}
+
+async function shutDown(socket: Socket, lastWords?: string | Buffer): Promise<void> {
+  if (lastWords?.length && socket.writable) {
+    socket.write(lastWords)
+    // Once TLS has ended, Postfix cannot answer, and logs a lost connection.
+    if ('encrypted' in socket) await read(socket, waits.answer, () => true)
+  }
+  // The empty text makes TLS send the rest of its handshake first. Otherwise Node may close the connection before.
+  if (socket.writable && 'encrypted' in socket) socket.end('')
+  else if (socket.writable) socket.end()
+  await read(socket, lastWords || 'encrypted' in socket ? waits.answer : waits.close, () => false)
+  socket.destroy()
+}
+
+/** Reads until `isEnough` is true. It must not keep the part. */
+async function read(socket: Socket, ms: number, isEnough: (part: Buffer) => boolean): Promise<void> {
+  let bytes = 0
+  await waitFor(socket, ms, done => {
+    socket.resume().on('data', (part: Buffer) => {
+      bytes += part.length
+      if (isEnough(part) || bytes > limits.bytes) {
+        forget(socket)
+        done()
+      }
+      countGarbage(part.length)
+      release(part)
+    })
+  })
+  forget(socket)
+}
+
+/** Also ends when the connection does, and after so many milliseconds. */
+async function waitFor(socket: Socket, ms: number, start: (done: () => void) => void): Promise<void> {
+  if (socket.destroyed) return
+  const { promise, resolve } = Promise.withResolvers<void>()
+  const done = () => resolve()
+  // Timers run before sockets are read, so a greeting may have arrived while this process was busy.
+  const timer = limitWaiting(ms, () => setImmediate(done))
+  socket.once('close', done)
+  start(done)
+  await promise
+  timer.stop()
+  socket.off('close', done)
+}

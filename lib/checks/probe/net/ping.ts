@@ -1,0 +1,176 @@
+import { type Deadline, remaining } from '@lvs/plugin'
+import builder from 'ping/lib/builder/linux.js'
+import LinuxParser from 'ping/lib/parser/linux.js'
+import { fix } from '#core/action.ts'
+import { install, writeFor } from '#core/systems.ts'
+import { admitMessage } from '#parsers/foreign/admit.ts'
+import { type Notice, type PingOutput, parsePingOutput } from '#parsers/ping/output.ts'
+import { explainPingError } from '#parsers/ping/trouble.ts'
+import { failure, type Outcome, success } from '../outcome.ts'
+import { type CommandOutcome, runCommand } from '../programs/command.ts'
+import { findFamily } from '../this-host.ts'
+
+/** One run of ping with one target. */
+export interface PingRequest {
+  /** An address or a name; ping resolves it. */
+  readonly target: string
+  readonly family?: 4 | 6
+  readonly packets: number
+  /** Seconds between two packets. */
+  readonly interval: number
+  /** Whole seconds after which ping ends and prints its summary. */
+  readonly seconds: number
+  /** Data bytes in a packet. */
+  readonly size: number
+  /** An address or an interface of this host. */
+  readonly source?: string
+  readonly ttl?: number
+  /** Ignores all routes through a router: the packets go to the link of `source`. */
+  readonly direct?: true
+}
+
+/** The answers. Times in milliseconds; absent if no packet was answered. */
+export interface PingReply {
+  /** The address that was pinged. */
+  readonly address?: string
+  /** Absent if ping was killed before its summary: the packet loss is unknown then. */
+  readonly sent?: number
+  readonly received: number
+  readonly duplicates: number
+  readonly damaged: number
+  readonly notices: readonly Notice[]
+  readonly redirects: readonly Notice[]
+  readonly times: readonly number[]
+  readonly rta?: number
+  readonly rtmin?: number
+  readonly rtmax?: number
+}
+
+/**
+ * Runs the system's ping. If the target does not answer, the result is a reply with `received: 0`, not a failure.
+ *
+ * The npm package `ping` builds the arguments and reads the round trip times. Its own function to run ping is not used:
+ * it cannot be killed at the deadline, it passes on the environment of this process, and it mixes standard error into
+ * standard output, where error messages make its parser throw.
+ * Failures: missing (ping is not installed), denied, unresolved, unreachable (this host has no route), timeout (ping
+ * printed nothing before the deadline), malformed.
+ * @param start tests replace it with recorded output
+ */
+export async function ping(
+  request: PingRequest,
+  deadline: Deadline,
+  start: typeof runCommand = runCommand,
+): Promise<Outcome<PingReply>> {
+  const runPing = async (argv: readonly string[]) => {
+    const outcome = await start('ping', argv, deadline)
+    const said = outcome.ok ? outcome.value : (outcome.said ?? { stdout: '', stderr: '' })
+    return { outcome, said, output: parsePingOutput(said.stdout, request.packets) }
+  }
+  let run = await runPing(buildArguments(request))
+  if (isCutShort(request, run.output) && remaining(deadline) > 1000 * secondsBeside(request)) {
+    run = await runPing(buildArguments(request, 'beside redirects'))
+  }
+  const { outcome, said, output } = run
+  const trouble = output.received === 0 ? explainPingError(said.stderr, request.target) : undefined
+  if (trouble !== undefined) return failure(trouble.kind, trouble.text, trouble.hint)
+  const spoke = output.lines.length > 0 || output.notices.length > 0
+  const known = outcome.ok ? output.sent !== undefined : spoke
+  const reply = describeReply(request, output)
+  return known && !lacksTimes(request, reply) ? success(reply) : explainSilence(outcome)
+}
+
+/** Each whole answer has a time if the packet has room for it. Without one, a slow host would look well. */
+export function lacksTimes({ size }: PingRequest, { received, damaged, times }: PingReply): boolean {
+  return size >= 16 && received > 0 && damaged === 0 && times.length === 0
+}
+
+/** iputils counts a redirect as an error, and with -w it ends at the first error: most packets are never sent. */
+function isCutShort({ packets }: PingRequest, { sent = packets, redirects, notices }: PingOutput): boolean {
+  return sent < packets && redirects.length > 0 && notices.length === 0
+}
+
+/** Explains why ping has no result. */
+function explainSilence(outcome: CommandOutcome): Outcome<never> {
+  if (!outcome.ok) {
+    const { kind, text, hint } = outcome
+    return failure(
+      kind,
+      text,
+      kind === 'missing' ? [fix('Install it', writeFor(findFamily(), install('ping')))] : hint,
+    )
+  }
+  const { stdout, stderr, signal, exitCode } = outcome.value
+  const words = stderr.trim() || stdout.trim()
+  const end = signal ?? `exit code ${exitCode}`
+  return failure(
+    'malformed',
+    `ping ended with ${end} and printed ${words === '' ? 'nothing' : admitMessage(words)}`,
+  )
+}
+
+/** Without -w, iputils ends after -c answers and errors: count one redirect for each packet. */
+const eventsBeside = ({ packets }: PingRequest) => 2 * packets
+/** The longest time this takes, in seconds: no more redirects come. */
+const secondsBeside = (request: PingRequest) => (eventsBeside(request) - 1) * request.interval + 1
+
+/**
+ * The builder replaces 0 and empty values by defaults, so it gets none. `--` comes last: no target can be taken for an
+ * option.
+ */
+function buildArguments(request: PingRequest, way?: 'beside redirects'): string[] {
+  const { family, ttl } = request
+  const sending = (request.packets - 1) * request.interval
+  return builder.getCommandArguments(request.target, {
+    numeric: true,
+    // iputils uses -w, busybox -W: the whole seconds to wait after the last packet.
+    timeout: Math.max(1, Math.floor(request.seconds - sending)),
+    ...(way === undefined
+      ? { deadline: request.seconds, min_reply: request.packets }
+      : { min_reply: eventsBeside(request) }),
+    packetSize: request.size,
+    ...(request.source === undefined ? {} : { sourceAddr: request.source }),
+    extra: [
+      '-i',
+      String(request.interval),
+      ...(ttl === undefined ? [] : ['-t', String(ttl)]),
+      ...(request.direct === true ? ['-r'] : []),
+      ...(family === undefined ? [] : [`-${family}`]),
+      '--',
+    ],
+  })
+}
+
+export function describeReply(request: PingRequest, output: PingOutput): PingReply {
+  const { overrun: _, lines: __, ...reply } = output
+  return { ...reply, ...readTimes(request, output) }
+}
+
+/** The figures of ping, if they are only about our packets. The package does not read those of busybox. */
+function readTimes(
+  request: PingRequest,
+  output: PingOutput,
+): Pick<PingReply, 'times' | 'rta' | 'rtmin' | 'rtmax'> {
+  const parser = new LinuxParser(request.target, {})
+  try {
+    for (const line of output.lines) parser.eat(line)
+  } catch {
+    // Only lines with a known format get here. If one throws nevertheless, the lines before it count.
+  }
+  const found = parser.getResult()
+  const times = (found.times ?? []).filter((time): time is number => Number.isFinite(time))
+  if (times.length === 0) return { times }
+  const sum = times.reduce((total, time) => total + time, 0)
+  const own = (figure: unknown, fallback: number) =>
+    output.overrun || !Number.isFinite(Number(figure)) ? fallback : Number(figure)
+  return {
+    times,
+    rta: own(found.avg, roundTo(sum / times.length)),
+    rtmin: own(found.min, Math.min(...times)),
+    rtmax: own(found.max, Math.max(...times)),
+  }
+}
+
+/** Rounds to microseconds, the precision of ping. */
+function roundTo(ms: number): number {
+  return Math.round(ms * 1000) / 1000
+}

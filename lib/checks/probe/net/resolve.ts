@@ -1,0 +1,60 @@
+import { type Deadline, raceDeadline } from '@lvs/plugin'
+import { quoteWord } from '@lvs/plugin/text'
+import { look } from '#core/action.ts'
+import { parseAddress } from '#core/address.ts'
+import { type Failure, failure, type Outcome, success } from '../outcome.ts'
+
+/**
+ * The addresses of a host, in the order of the system's resolver. For an address, that address itself.
+ * @param family only addresses of this family
+ */
+export async function resolve(
+  host: string,
+  family: 4 | 6 | undefined,
+  deadline: Deadline,
+): Promise<Outcome<string[]>> {
+  const literal = parseAddress(host)
+  if (literal !== undefined) {
+    if (family === undefined || literal.family === family) return success([literal.text])
+    return failure('unresolved', `not an IPv${family} address`)
+  }
+  const answers = asked.getOrInsertComputed(deadline, () => new Map())
+  return answers.getOrInsertComputed(`${host} ${family ?? 'any'}`, () => lookUp(host, family, deadline))
+}
+
+/** As in check_tcp: if an address of the host refuses or is unreachable, the next one is tried. */
+export async function tryEachAddress<T>(
+  { host, family }: { readonly host: string; readonly family?: 4 | 6 },
+  deadline: Deadline,
+  ask: (address: string) => Promise<Outcome<T>>,
+): Promise<Outcome<T>> {
+  const addresses = await resolve(host, family, deadline)
+  if (!addresses.ok) return addresses
+  let last: Failure = failure('unresolved', 'the name has no address')
+  for (const address of addresses.value) {
+    const attempt = await ask(address)
+    if (attempt.ok || !['refused', 'unreachable'].includes(attempt.kind)) return attempt
+    last = attempt
+  }
+  return last
+}
+
+type Addresses = Promise<Outcome<string[]>>
+
+/** A check resolves a name once, however many connections it opens. */
+const asked = new WeakMap<Deadline, Map<string, Addresses>>()
+
+async function lookUp(host: string, family: 4 | 6 | undefined, deadline: Deadline): Addresses {
+  const { lookup } = await import('node:dns')
+  const fail = (text: string) =>
+    failure('unresolved', text, [look('Check the name', `getent hosts ${quoteWord(host)}`)])
+  // Nothing can stop the thread of a lookup: lib/checks/runtime/main.ts exits without waiting for it.
+  const expire = () => fail(`the name was not resolved within ${deadline.seconds} s`)
+  return raceDeadline<Outcome<string[]>>(deadline, expire, settle => {
+    lookup(host, { all: true, family: family ?? 0, order: 'verbatim' }, (error, found) => {
+      if (error === null) return settle(success(found.map(each => each.address)))
+      const why = error.code === 'EAI_AGAIN' ? 'the name servers do not answer' : 'the name has no address'
+      settle(fail(`${why} (${error.code})`))
+    })
+  })
+}

@@ -1,0 +1,50 @@
+import type { Protocol } from '#parsers/exchange/standing.ts'
+import type { ProxyVersion } from './proxy-header.ts'
+
+/** Where to connect to, and with which TLS. */
+export interface Target {
+  /** An address or a name. */
+  readonly host: string
+  readonly port: number
+  readonly family?: 4 | 6
+  readonly tls?: TlsRequest
+  /** The address of this host that the connection comes from. Absent: the kernel chooses. */
+  readonly source?: string
+  /** The connection begins with a header of the PROXY protocol, before TLS. */
+  readonly proxyProtocol?: ProxyVersion
+  /** The server speaks HTTP, so it sends no greeting. */
+  readonly isHttp?: boolean
+  /** Is called when the server has accepted the connection. */
+  readonly onOpen?: () => void
+}
+
+/** The first exchange with a database or a mail server. With a password, it logs in. */
+export interface Exchange {
+  readonly protocol: Protocol
+  readonly user?: string
+  readonly password?: string
+  readonly database?: string
+  /** Also asks a database about its limits, its locks and its replication. */
+  readonly asksCondition?: boolean
+}
+
+export interface TlsRequest {
+  /** The name that the certificate must contain. It is sent as SNI unless it is an address. */
+  readonly serverName: string
+  /** False: any certificate is accepted. */
+  readonly verify: boolean
+  /** Use the roots of the system at once. With `verify`, a second connection tries them anyway. */
+  readonly usesAllRoots?: true
+  readonly minVersion?: TlsVersion
+  readonly maxVersion?: TlsVersion
+  /** In the notation of OpenSSL. */
+  readonly ciphers?: string
+  /** PEM texts. */
+  readonly ca?: string
+  readonly certificate?: string
+  readonly key?: string
+  /** Protocols offered with ALPN. */
+  readonly protocols?: readonly string[]
+}
+
+export type TlsVersion = 'TLSv1' | 'TLSv1.1' | 'TLSv1.2' | 'TLSv1.3'

@@ -1,0 +1,180 @@
+import { type Deadline, raceDeadline } from '@lvs/plugin'
+import { limitWaiting, type Timer } from '@lvs/plugin/runner'
+import { codeOf } from '@lvs/plugin/text'
+import type { Standing } from '#parsers/exchange/standing.ts'
+import { countGarbage, release } from '../force-gc.ts'
+import { BoundedBytes } from '../http/bounded-bytes.ts'
+import { Finder } from '../http/stream-search.ts'
+import { type Failure, type Outcome, success } from '../outcome.ts'
+import { pause } from '../pause.ts'
+import { connect } from './connection.ts'
+import type { Connection, ConnectionFacts, Timed } from './connection-facts.ts'
+import { closeCleanly, hangUp, limits } from './hang-up.ts'
+import { closedSilently, explainSocketError, noAnswer } from './socket-error.ts'
+import type { Exchange, Target } from './target.ts'
+
+/** One TCP conversation. */
+export interface TcpRequest {
+  readonly target: Target
+  /** Replaces all other settings. Its result is `standing`. */
+  readonly exchange?: Exchange
+  /** Sent as soon as the connection is open. */
+  readonly send?: string | Buffer
+  /** Reading ends when one of these texts has come, or all of them with `all`. Without any, nothing is read. */
+  readonly expect?: readonly string[]
+  readonly all?: boolean
+  /** Reads until the server closes the connection, and returns the first bytes as `content`. */
+  readonly toEnd?: boolean
+  /** Closes its own side at once. A server that has accepted the connection then closes the other one. */
+  readonly endsAtOnce?: boolean
+  /** Gets each part of the answer, and must not keep it. */
+  readonly watch?: (part: Buffer) => void
+  /** Reading ends as soon as this is true. It is asked after `watch`. */
+  readonly isComplete?: () => boolean
+  /** Sent one after the other, each after a line of the server. Their answers are `answers`. */
+  readonly turns?: readonly string[]
+  /** Sent before the connection is closed. */
+  readonly quit?: string
+  /** Reading ends after this many bytes. */
+  readonly maxBytes?: number
+  /** Seconds to wait between sending and reading. */
+  readonly delay?: number
+}
+
+/** The conversation. Times in ms: connecting and waiting for the server, without `delay` and without our own work. */
+export interface TcpReply extends Timed {
+  readonly connection: ConnectionFacts
+  /** The beginning of the answer, as UTF-8 with U+FFFD for invalid bytes. */
+  readonly received: string
+  readonly bytes: number
+  /** Which of `expect` were found, in their order. */
+  readonly found: readonly boolean[]
+  /** Why reading ended. `silent`: the server paused for two seconds after it had begun to answer. */
+  readonly ended: 'not read' | 'found' | 'closed' | 'limit' | 'silent'
+  /** With `toEnd`: the server has reset the connection after it had begun to answer. */
+  readonly isReset?: true
+  /** The first 16,000 bytes, with `toEnd`. */
+  readonly content?: Buffer
+  /** The answers before and after each of `turns`. */
+  readonly answers?: readonly string[]
+  readonly standing?: Standing
+}
+
+/** After a pause of this length the answer counts as complete, as in check_tcp. */
+const pauseMs = 2_000
+const keptCharacters = 4_000
+const unheard = { received: '', bytes: 0, found: [] } as const
+
+/** Connects, sends, reads until the expected text has come, and closes. A request that sends nothing gets a goodbye that fits the server. */
+export async function converse(request: TcpRequest, deadline: Deadline): Promise<Outcome<TcpReply>> {
+  if (request.exchange !== undefined) {
+    const { runExchange } = await import('./exchange/exchange.ts')
+    const reply = await runExchange(request.target, request.exchange, deadline)
+    return reply.ok ? success({ ...unheard, ended: 'found', ...reply.value }) : reply
+  }
+  const opened = await connect(request.target, deadline)
+  if (!opened.ok) return wasConnected(request, opened) ?? opened
+  const { socket, facts } = opened.value
+  const greeting = new BoundedBytes(limits.greeting)
+  try {
+    const began = deadline.elapsed() + (request.delay ?? 0) * 1000
+    const heard = await talk(opened.value, request, greeting, deadline)
+    if (!heard.ok) return heard
+    const waitedMs = Math.max(0, deadline.elapsed() - began)
+    const totalMs = facts.connectMs + (facts.tlsMs ?? 0) + waitedMs
+    return success({ connection: facts, ...heard.value, totalMs })
+  } finally {
+    if (request.send?.length || request.quit || request.turns) closeCleanly(socket, request.quit)
+    else hangUp(socket, request.target, greeting.bytes)
+  }
+}
+
+/**
+ * A reset right after the TCP handshake can be seen before the handshake, and then looks like a failed connection. If
+ * nothing was to be read, the connection was made, which is all that was asked for.
+ */
+function wasConnected(request: TcpRequest, problem: Failure): Outcome<TcpReply> | undefined {
+  const { connection } = problem
+  if (problem.kind !== 'closed' || connection === undefined || connection.tls !== undefined) return undefined
+  if (request.target.tls !== undefined || isReading(request)) return undefined
+  return success({ connection, ...unheard, ended: 'not read', totalMs: connection.connectMs })
+}
+
+function isReading({ expect = [], toEnd = false, turns }: TcpRequest): boolean {
+  return expect.length > 0 || toEnd || turns !== undefined
+}
+
+type Heard = Pick<TcpReply, 'received' | 'bytes' | 'found' | 'ended' | 'isReset' | 'content' | 'answers'>
+
+async function talk(
+  connection: Connection,
+  request: TcpRequest,
+  greeting: BoundedBytes,
+  deadline: Deadline,
+): Promise<Outcome<Heard>> {
+  const { socket } = connection
+  if (request.send !== undefined) socket.write(request.send)
+  if (request.endsAtOnce) socket.end()
+  if (request.delay) await pause(request.delay * 1000, deadline)
+  if (request.turns !== undefined) {
+    const { takeTurns } = await import('./tcp-dialogue.ts')
+    const answers = await takeTurns(connection, request.turns, deadline)
+    if (!answers.ok) return answers
+    return success({ ...unheard, ended: 'closed', answers: answers.value })
+  }
+  if (isReading(request)) return listen(connection, request, greeting, deadline)
+  if (deadline.signal.aborted) return noAnswer(deadline, connection.facts)
+  return success({ ...unheard, ended: 'not read' })
+}
+
+/** Reads until there is a reason to stop. @param greeting gets the first bytes, whatever `maxBytes` is */
+async function listen(
+  { socket, facts }: Connection,
+  request: TcpRequest,
+  greeting: BoundedBytes,
+  deadline: Deadline,
+): Promise<Outcome<Heard>> {
+  const { expect = [], all = false, toEnd = false, maxBytes = keptCharacters } = request
+  const finder = new Finder(expect)
+  const { found } = finder
+  const kept = new BoundedBytes(4 * keptCharacters)
+  let pausing: Timer | undefined
+  const heard = (ended: Heard['ended'], error?: Error | null) => {
+    socket.pause()
+    return success({
+      received: kept.bytes.toString('utf8').slice(0, keptCharacters),
+      bytes: kept.total,
+      found,
+      ended,
+      ...(toEnd ? { content: kept.bytes } : {}),
+      ...(toEnd && codeOf(error) === 'ECONNRESET' && { isReset: true as const }),
+    })
+  }
+  const expire = () => (kept.total > 0 ? heard('silent') : noAnswer(deadline, facts))
+  const outcome = await raceDeadline<Outcome<Heard>>(deadline, expire, settle => {
+    const fail = (problem: Failure, error?: Error | null) =>
+      settle(kept.total > 0 ? heard('closed', error) : problem)
+    const close = (error?: Error | null) => fail(closedSilently(facts), error)
+    socket.on('data', (read: Buffer) => {
+      greeting.add(read)
+      const part = read.subarray(0, maxBytes - kept.total)
+      kept.add(part)
+      finder.add(part)
+      request.watch?.(part)
+      countGarbage(read.length)
+      release(read)
+      if (!toEnd && (all ? found.every(Boolean) : found.some(Boolean))) return settle(heard('found'))
+      if (request.isComplete?.()) return settle(heard('found'))
+      if (kept.total >= maxBytes) return settle(heard('limit'))
+      if (toEnd) return
+      pausing?.stop()
+      pausing = limitWaiting(pauseMs, () => settle(heard('silent')))
+    })
+    // Node reports a reset that arrives together with data as a normal end. An empty write sends nothing, but gets the error.
+    socket.once('end', () => (toEnd && socket.writable && !facts.tls ? socket.write('', close) : close()))
+    socket.once('error', error => fail(explainSocketError(error, deadline, facts), error))
+    socket.once('close', () => close())
+  })
+  pausing?.stop()
+  return outcome
+}

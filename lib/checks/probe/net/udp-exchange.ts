@@ -1,0 +1,232 @@
+import type { RemoteInfo } from 'node:dgram'
+import { type Deadline, raceDeadline, remaining } from '@lvs/plugin'
+import { limitWaiting, type Timer } from '@lvs/plugin/runner'
+import { codeOf, formatCount } from '@lvs/plugin/text'
+import { formatEndpoint } from '#core/endpoint.ts'
+import { countGarbage } from '../force-gc.ts'
+import { type Failure, failure, type Outcome, success } from '../outcome.ts'
+import type { ConnectionFacts, Timed } from './connection-facts.ts'
+import { tryEachAddress } from './resolve.ts'
+import { lastTryMs, silentSeconds } from './silence.ts'
+import { explainSocketError, lookOnThisHost, noAnswer, noAnswerWithin } from './socket-error.ts'
+import type { Target } from './target.ts'
+import { openSocketPair, type SocketPair } from './udp-sockets.ts'
+
+/** A request as a client sends it: again and again, until an answer comes. */
+export interface ExchangeRequest {
+  readonly target: Pick<Target, 'host' | 'port' | 'family'>
+  /** @param turn counts the datagrams of this exchange, from 0 */
+  readonly compose: (turn: number) => Buffer
+  /** The turn that a datagram answers, or why it answers none. Absent: each datagram is an answer. */
+  readonly identify?: (datagram: Buffer) => number | string
+  /** The service need not answer. It gets one datagram, and one second to refuse it. */
+  readonly isOneWay?: boolean
+}
+
+/** Its time begins with the datagram that got the answer. */
+export interface ExchangeReply extends Timed {
+  readonly connection: ConnectionFacts
+  readonly answer: Buffer
+  /** `192.0.2.11:53`, if the answer came from another address or port than the one that was asked. */
+  readonly answeredFrom?: string
+  /** So many datagrams were lost before the one that got the answer. */
+  readonly lost: number
+}
+
+const firstResendMs: number = 1_000
+/** Milliseconds from the first datagram to the next ones. */
+const resendMs: readonly number[] = [firstResendMs, 2_000, lastTryMs, 6_000, 8_500]
+const laterResendMs: number = 5_000
+const oneWaySeconds: number = 1
+/** Milliseconds that an answer may come later than expected. */
+const graceMs: number = 300
+/** After so many useless datagrams, a socket is no longer worth reading. */
+const mostIgnored: number = 1_000
+
+/** Asks from one source port, so that a director sends all datagrams to the same real server. */
+export function exchange(request: ExchangeRequest, deadline: Deadline): Promise<Outcome<ExchangeReply>> {
+  return tryEachAddress(request.target, deadline, async address => {
+    const { port } = request.target
+    let sockets: SocketPair
+    try {
+      sockets = await openSocketPair(address, port)
+    } catch (error) {
+      return explainOwnError(error as Error, address, deadline)
+    }
+    const conversation = new Conversation(request, { address, port, connectMs: 0 }, sockets, deadline)
+    try {
+      return await conversation.run()
+    } finally {
+      conversation.stop()
+      sockets[Symbol.dispose]()
+    }
+  })
+}
+
+/** The servers that have answered a check. In a hurry, it waits only for these beyond `silentSeconds`. */
+const answeringServers = new WeakMap<Deadline, Set<string>>()
+
+interface Arrival {
+  readonly answer: Buffer
+  readonly time: number
+  readonly turn: number | undefined
+  readonly answeredFrom?: string
+}
+
+class Conversation {
+  readonly #request: ExchangeRequest
+  readonly #server: ConnectionFacts
+  readonly #sockets: SocketPair
+  readonly #deadline: Deadline
+  readonly #answering: Set<string>
+  readonly #sendTimes: number[] = []
+  readonly #timers: Timer[] = []
+  #resend: Timer | undefined
+  #settle: (outcome: Outcome<ExchangeReply>) => void = () => undefined
+  #first: Arrival | undefined
+  #foreign: Arrival | undefined
+  #ignored = 0
+  #strays = 0
+  /** Why the last datagram of the server is not an answer. */
+  #flaw: string | undefined
+
+  constructor(request: ExchangeRequest, server: ConnectionFacts, sockets: SocketPair, deadline: Deadline) {
+    this.#request = request
+    this.#server = server
+    this.#sockets = sockets
+    this.#deadline = deadline
+    this.#answering = answeringServers.getOrInsertComputed(deadline, () => new Set())
+  }
+
+  get #endpoint(): string {
+    return formatEndpoint(this.#server.address, this.#server.port)
+  }
+
+  run(): Promise<Outcome<ExchangeReply>> {
+    const deadline: Deadline = this.#deadline
+    const expire = () => this.#conclude(noAnswer(deadline))
+    return raceDeadline<Outcome<ExchangeReply>>(deadline, expire, settle => {
+      this.#settle = settle
+      this.#sockets.connected
+        .on('message', datagram => this.#receive(datagram))
+        .on('error', error => this.#end(explainIcmpError(error, deadline)))
+      this.#sockets.others.on('message', (datagram, sender) => this.#receiveForeign(datagram, sender))
+      if (this.#request.isOneWay) this.#endAfter(oneWaySeconds * 1000, noAnswerWithin(oneWaySeconds))
+      else if (deadline.isHurried) this.#timers.push(limitWaiting(silentSeconds * 1000, () => this.#hurry()))
+      this.#send()
+    })
+  }
+
+  stop(): void {
+    for (const timer of [this.#resend, ...this.#timers]) timer?.stop()
+  }
+
+  #send(): void {
+    const turn: number = this.#sendTimes.length
+    const datagram: Buffer = this.#request.compose(turn)
+    this.#sendTimes.push(this.#deadline.elapsed())
+    this.#sockets.connected.send(datagram, error => {
+      if (error !== null) this.#end(explainOwnError(error, this.#server.address, this.#deadline))
+    })
+    if (this.#request.isOneWay) return
+    const due: number | undefined = resendMs[turn]
+    const usual: number = due === undefined ? laterResendMs : due - (resendMs[turn - 1] ?? 0)
+    // Even a short time limit must allow a second datagram.
+    const wait: number = turn === 0 ? Math.min(usual, remaining(this.#deadline) / 3) : usual
+    this.#resend = limitWaiting(wait, () => this.#send())
+  }
+
+  #receive(answer: Buffer): void {
+    const time: number = this.#deadline.elapsed()
+    countGarbage(answer.length)
+    const turn = this.#request.identify?.(answer)
+    if (typeof turn === 'string') {
+      const isFlood: boolean = ++this.#ignored >= mostIgnored
+      this.#flaw = isFlood
+        ? `${turn}, and the check stops after ${formatCount(mostIgnored)} such datagrams`
+        : turn
+      if (isFlood) this.#end()
+      return
+    }
+    this.#answering.add(this.#endpoint)
+    this.#resend?.stop()
+    const isSecond: boolean = this.#first !== undefined
+    // Only a slow server answers twice. Then no datagram was lost.
+    this.#first =
+      this.#first === undefined ? { answer, time, turn } : { ...this.#first, turn: this.#first.turn ?? 0 }
+    if (isSecond || turn !== undefined || this.#sendTimes.length === 1) this.#end()
+    else this.#awaitSecondAnswer(time - (this.#sendTimes[0] ?? 0))
+  }
+
+  /** If the server is slow, the answer to the repeated datagram takes at most as long as the first one. */
+  #awaitSecondAnswer(tookMs: number): void {
+    this.#endAfter(Math.min(tookMs, this.#deadline.isHurried ? firstResendMs : tookMs) + graceMs)
+  }
+
+  #receiveForeign(answer: Buffer, { address, port }: RemoteInfo): void {
+    const time: number = this.#deadline.elapsed()
+    countGarbage(answer.length)
+    if (++this.#strays === mostIgnored) this.#sockets.closeOthers()
+    const turn = this.#request.identify?.(answer)
+    if (typeof turn === 'string' || this.#first !== undefined) return
+    const earlier: Arrival | undefined = this.#foreign
+    this.#foreign ??= { answer, time, turn, answeredFrom: formatEndpoint(address, port) }
+    // Without an id, it may be a stray datagram. A real answer comes again after the next request.
+    const isRepeated: boolean = earlier !== undefined && earlier.time < (this.#sendTimes.at(-1) ?? 0)
+    if (isRepeated || (earlier === undefined && turn !== undefined)) this.#endAfter(graceMs)
+  }
+
+  #hurry(): void {
+    if (!this.#answering.has(this.#endpoint)) this.#end(noAnswerWithin(silentSeconds))
+  }
+
+  #endAfter(ms: number, problem?: Failure): void {
+    this.#timers.push(limitWaiting(ms, () => this.#end(problem)))
+  }
+
+  #end(problem: Failure = noAnswer(this.#deadline)): void {
+    this.#settle(this.#conclude(problem))
+  }
+
+  /** @param problem counts if nothing has come */
+  #conclude(problem: Failure): Outcome<ExchangeReply> {
+    const first: Arrival | undefined = this.#first
+    // If only a repetition got the right answer, another real server has answered the first datagram.
+    const arrival = first === undefined || this.#countLost(first) > 0 ? (this.#foreign ?? first) : first
+    if (arrival === undefined)
+      return this.#flaw === undefined ? problem : failure('malformed', this.#flaw, undefined, this.#server)
+    const { answer, answeredFrom, time, turn } = arrival
+    const lost: number = this.#countLost(arrival)
+    // A slow server that ignores repetitions looks the same. So without an id, only one loss is excused.
+    const totalMs: number = time - (this.#sendTimes[turn ?? Math.min(lost, 1)] ?? time)
+    return success({ connection: this.#server, answer, answeredFrom, lost, totalMs })
+  }
+
+  #countLost({ turn, time }: Arrival): number {
+    return turn ?? this.#sendTimes.filter(each => each <= time).length - 1
+  }
+}
+
+/** The error of a socket that reads has come from the network. */
+function explainIcmpError(error: Error, deadline: Deadline): Failure {
+  const code: string = codeOf(error)
+  if (code === 'ECONNREFUSED') return failure('refused', 'datagram refused')
+  if (code === 'EMSGSIZE') return failure('unreachable', 'the datagram is too large for a router on the way')
+  // Linux reports only lasting errors to a UDP socket.
+  const isForbidden: boolean = ['EACCES', 'EHOSTUNREACH', 'ENETUNREACH'].includes(code)
+  return isForbidden
+    ? failure('unreachable', 'a router or firewall on the way forbids the datagram')
+    : explainSocketError(error, deadline)
+}
+
+/** This host has not sent the datagram. */
+function explainOwnError(error: Error, address: string, deadline: Deadline): Failure {
+  const code: string = codeOf(error)
+  // The refusal of an earlier datagram.
+  if (code === 'ECONNREFUSED') return explainIcmpError(error, deadline)
+  const failed: Failure = explainSocketError(error, deadline)
+  if (failed.kind === 'malformed')
+    return { ...failure('denied', `this host cannot send the datagram (${code})`), code }
+  if (failed.kind !== 'unreachable') return failed
+  return { ...failed, code, hint: lookOnThisHost(`ip route get ${address}`) }
+}

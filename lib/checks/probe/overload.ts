@@ -1,0 +1,73 @@
+/** A probe that had no fair chance proves nothing about its server. */
+
+import type { Deadline } from '@lvs/plugin'
+import { isStarved, overload, readLostTime, starvedMs } from '@lvs/plugin/runner'
+import type { HttpReply } from './http/http.ts'
+import type { PingReply } from './net/ping.ts'
+import type { TcpReply } from './net/tcp.ts'
+import { failure, type Outcome, success } from './outcome.ts'
+import type { CommandResult } from './programs/command.ts'
+
+/** Milliseconds that a server must have had: at least, and at most if the deadline has ended the wait. */
+const fairMs = { least: 2_000, most: 5_000 }
+
+/** Milliseconds of one probe. */
+interface Times {
+  readonly lost: number
+  /** The server had too little time. */
+  readonly isShort: boolean
+}
+
+interface Doubts<T> {
+  /** The probe runs a program, which this host may have starved while the check was waiting for it. */
+  readonly isProgram?: true
+  /** Whether a lack of time can explain this answer. */
+  isDoubtful(answer: T, times: Times): boolean
+}
+
+export const doubts: {
+  readonly tcp: Doubts<TcpReply>
+  readonly http: Doubts<HttpReply>
+  readonly ping: Doubts<PingReply>
+  readonly transport: Doubts<CommandResult>
+} = {
+  tcp: { isDoubtful: ({ ended }, { isShort }) => ended === 'silent' && isShort },
+  http: { isDoubtful: ({ status }, { lost }) => status === 408 && lost >= starvedMs },
+  ping: {
+    isProgram: true,
+    isDoubtful: ({ sent = Number.POSITIVE_INFINITY, received }, { isShort }) =>
+      received < Math.max(1, sent) && isShort,
+  },
+  transport: {
+    isProgram: true,
+    isDoubtful: ({ exitCode, stdout, stderr }, { isShort }) =>
+      exitCode !== 0 && isShort && /^(?!\{).*(?:timed out|Socket timeout)/.test(stderr || stdout),
+  },
+}
+
+/**
+ * On an overloaded host, a timeout becomes a failure of this host, and response times lose the time that it has taken.
+ * A refusal or a wrong answer stays what it is, and so does a silence that has lasted long enough.
+ */
+export async function askFairly<T extends object>(
+  deadline: Deadline,
+  ask: () => Promise<Outcome<T>>,
+  { isProgram, isDoubtful }: Partial<Doubts<T>> = {},
+): Promise<Outcome<T>> {
+  const [began, lostBefore] = [deadline.elapsed(), readLostTime()]
+  const outcome: Outcome<T> = await ask()
+  if (!isStarved(deadline)) return outcome
+  const lost: number = readLostTime() - lostBefore
+  const half: number = deadline.signal.aborted ? Math.min(deadline.seconds * 500, fairMs.most) : 0
+  const isShort: boolean =
+    deadline.elapsed() - began - lost < Math.max(fairMs.least, half) ||
+    (isProgram === true && lost >= starvedMs)
+  const isSpoiled: boolean = outcome.ok
+    ? isDoubtful?.(outcome.value, { lost, isShort }) === true
+    : (outcome.kind === 'timeout' && isShort) || (outcome.kind === 'closed' && lost >= starvedMs)
+  if (isSpoiled)
+    return { ...failure('denied', `no result, because ${overload.text}`, overload.hint), cause: 'overloaded' }
+  if (!outcome.ok || !('totalMs' in outcome.value)) return outcome
+  const totalMs: number = Math.max(0, Number(outcome.value.totalMs) - lost)
+  return success({ ...outcome.value, totalMs, lostMs: Number(outcome.value.totalMs) - totalMs })
+}

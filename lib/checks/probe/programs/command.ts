@@ -1,0 +1,210 @@
+import type { ChildProcess } from 'node:child_process'
+import { spawn } from 'node:child_process'
+import { accessSync, constants, existsSync } from 'node:fs'
+import { type Deadline, raceDeadline, remaining, withinSeconds } from '@lvs/plugin'
+import { quoteWord } from '@lvs/plugin/text'
+import { look } from '#core/action.ts'
+import { findOutputLimit, outputLimits } from '#core/limits.ts'
+import { release } from '../force-gc.ts'
+import { BoundedBytes } from '../http/bounded-bytes.ts'
+import { type Failure, failure, type Outcome, success } from '../outcome.ts'
+import { explainSystemError } from '../system-error.ts'
+import { startGuarded } from './kill-children.ts'
+
+/** The exit status and the output of a program. Invalid UTF-8 becomes U+FFFD. */
+export interface CommandResult {
+  /** undefined if a signal ended the program. */
+  readonly exitCode: number | undefined
+  readonly signal: string | undefined
+  readonly stdout: string
+  readonly stderr: string
+  /** True if the output was too long and its end is missing. */
+  readonly cut: boolean
+  /** Only for sudo: why the next run will not know its answer. */
+  readonly unsaved?: Failure
+}
+
+/** A result or a failure. If the program was killed, the failure has its output until then, and its time limit. */
+export type CommandOutcome =
+  | { readonly ok: true; readonly value: CommandResult }
+  | (Failure & { readonly said?: Pick<CommandResult, 'stdout' | 'stderr'>; readonly seconds?: number })
+
+/** Used instead of the caller's PATH, which is not trusted. */
+const folders: readonly string[] = [
+  '/usr/local/sbin',
+  '/usr/local/bin',
+  '/usr/sbin',
+  '/usr/bin',
+  '/sbin',
+  '/bin',
+]
+
+export const environment = { PATH: folders.join(':'), LC_ALL: 'C', LANG: 'C' } as const
+
+/** These programs usually answer at once. If one hangs, the check needs time to report what it knows without it. */
+const quick =
+  /(?:^|\/)(?:ip|ss|tc|nft|ip6?tables\S*|ipvsadm|netstat|journalctl|dmesg|systemctl|getent|keepalived)$/
+
+type RunCommand = (program: string, argv: readonly string[], deadline: Deadline) => Promise<CommandOutcome>
+
+let start: RunCommand = runChild
+
+/** From now on, runCommand() leaves each program of this process to this function. */
+export function delegateCommands(delegate: RunCommand): void {
+  start = delegate
+}
+
+/**
+ * Runs a program without a shell, with the C locale, a clean environment, no stdin and its own process group. At the
+ * deadline, it kills the whole group.
+ * @param program a name in one of the system's folders, or an absolute path
+ */
+export const runCommand: RunCommand = (program, argv, deadline) => start(program, argv, deadline)
+
+/** The same, but always as a child of this process. */
+export async function runChild(
+  program: string,
+  argv: readonly string[],
+  deadline: Deadline,
+): Promise<CommandOutcome> {
+  const path = locateProgram(program)
+  if (!path.ok) return path
+  if (deadline.signal.aborted) return explainTimeout(program, deadline)
+  // Before version 251, systemctl prints times only with the abbreviation of a time zone, which is ambiguous.
+  const zone = program === 'systemctl' && { TZ: 'UTC' }
+  const env = { ...environment, ...zone }
+  let child: ChildProcess
+  try {
+    child = startGuarded(
+      () => spawn(path.value, argv, { env, detached: true, stdio: ['ignore', 'pipe', 'pipe'] }),
+      signalFor(program),
+    )
+  } catch (error) {
+    return explainSystemError(`cannot run ${program}`, error)
+  }
+  const runs = (program === 'sudo' ? argv.findLast(word => word.startsWith('/')) : undefined) ?? program
+  const limit = findOutputLimit([program, ...argv].join(' '))
+  const outcome = await collect(child, program, limit, limitTime(runs, deadline))
+  if (!outcome.ok && outcome.kind === 'timeout') await waitForExit(child, deadline)
+  return outcome
+}
+
+/** A program that only asks this host gets half of the remaining time. */
+export function limitTime(program: string, deadline: Deadline): Deadline {
+  const half: number = Math.max(0.1, Math.round(remaining(deadline) / 200) / 10)
+  return quick.test(program) ? withinSeconds(half, deadline) : deadline
+}
+
+/** A program under sudo needs a moment to end. */
+async function waitForExit(child: ChildProcess, deadline: Deadline): Promise<void> {
+  if (hasEnded(child)) return
+  const moment = withinSeconds(Math.min(0.3, remaining(deadline) / 2000), deadline)
+  await raceDeadline<unknown>(
+    moment,
+    () => undefined,
+    settle => child.once('exit', settle),
+  )
+}
+
+export function hasEnded({ exitCode, signalCode }: ChildProcess): boolean {
+  return exitCode !== null || signalCode !== null
+}
+
+/** SIGKILL would only end sudo, and leave its program behind: see withTimeout(). */
+function signalFor(program: string): NodeJS.Signals {
+  return program === 'sudo' ? 'SIGTERM' : 'SIGKILL'
+}
+
+/** The path of a program; undefined if this user cannot run it. */
+export function findProgram(program: string): string | undefined {
+  return listCandidates(program).find(path => hasAccess(path, constants.X_OK))
+}
+
+function listCandidates(program: string): string[] {
+  return program.startsWith('/') ? [program] : folders.map(folder => `${folder}/${program}`)
+}
+
+function hasAccess(path: string, mode: number): boolean {
+  // Most folders lack the program, and an exception costs more than the question.
+  if (!existsSync(path)) return false
+  try {
+    accessSync(path, mode)
+    return true
+  } catch {
+    return false
+  }
+}
+
+/** The path of a program, or the reason why this user cannot run it. */
+export function locateProgram(program: string): Outcome<string> {
+  const path = findProgram(program)
+  if (path !== undefined) return success(path)
+  const denied = listCandidates(program).find(each => hasAccess(each, constants.F_OK))
+  if (denied === undefined) return failure('missing', `${program} is not installed`)
+  const hint = [look('Check who may run it', `ls -l ${quoteWord(denied)}`)]
+  return failure('denied', `cannot run ${program}: permission denied`, hint)
+}
+
+function collect(
+  child: ChildProcess,
+  program: string,
+  limit: number,
+  deadline: Deadline,
+): Promise<CommandOutcome> {
+  const stdout = new BoundedBytes(limit)
+  const stderr = new BoundedBytes(outputLimits.other)
+  child.stdout?.on('data', (part: Buffer) => {
+    stdout.add(part)
+    release(part)
+  })
+  child.stderr?.on('data', (part: Buffer) => stderr.add(part))
+  const expire = () => {
+    killGroup(child, program)
+    // A grandchild in its own session survives, and keeps the other ends open.
+    child.stdout?.destroy()
+    child.stderr?.destroy()
+    return explainKill(program, deadline, stdout, stderr)
+  }
+  return raceDeadline<CommandOutcome>(deadline, expire, settle => {
+    child.once('error', error => settle(explainSystemError(`cannot run ${program}`, error)))
+    // A grandchild may keep the pipes open after the program has ended.
+    child.once('exit', () => killGroup(child, program))
+    child.once('close', (code, signal) =>
+      settle(
+        success({
+          exitCode: code ?? undefined,
+          signal: signal ?? undefined,
+          stdout: stdout.takeText(),
+          stderr: stderr.bytes.toString(),
+          cut: stdout.isCut || stderr.isCut,
+        }),
+      ),
+    )
+  })
+}
+
+/** The id of the process group is the child's pid, because it was started detached. */
+export function killGroup(child: ChildProcess, program: string): void {
+  if (child.pid === undefined) return
+  try {
+    process.kill(-child.pid, signalFor(program))
+  } catch {
+    // ESRCH: the group has already ended.
+  }
+}
+
+export function explainTimeout(program: string, { seconds }: Pick<Deadline, 'seconds'>): Failure {
+  if (seconds === 0) return failure('timeout', `no time was left for ${program}`)
+  return failure('timeout', `${program} did not finish within ${seconds} s and was killed`)
+}
+
+/** The failure of a program that was killed at its deadline, with its output until then. */
+export function explainKill(
+  program: string,
+  deadline: Deadline,
+  stdout: BoundedBytes,
+  stderr: BoundedBytes,
+): CommandOutcome {
+  const said = { stdout: stdout.bytes.toString(), stderr: stderr.bytes.toString() }
+  return { ...explainTimeout(program, deadline), said, seconds: deadline.seconds }
+}

@@ -1,0 +1,67 @@
+import { readSync, type Stats } from 'node:fs'
+import { unknownVersion } from '#parsers/keepalived/version.ts'
+import { withFile } from '../files/file.ts'
+import { success } from '../outcome.ts'
+
+/** The keepalived that reads a file: its version, or the paths that may lead to its program, the best one first. */
+export type Reader = string | readonly string[]
+
+/** Where packages and `make install` put keepalived. */
+export const installedPrograms: readonly string[] = ['/usr/local/sbin/keepalived', '/usr/sbin/keepalived']
+
+/** keepalived has less than 1 MB, with debugging symbols less than 5 MB. */
+const sizeLimit = 16 * 1024 * 1024
+
+export interface ProgramVersion {
+  /** Such as `2.2.7`, or `unknownVersion`. */
+  readonly version: string
+  /** One of the programs exists, but none shows its version. */
+  readonly isVersionUnreadable?: true
+}
+
+/**
+ * The version of the first of these programs that shows one. A program contains the text that `keepalived --version` prints.
+ * Reading it takes a millisecond, running it ten.
+ */
+export function readVersion(programs: readonly string[]): ProgramVersion {
+  let exists = false
+  for (const path of programs) {
+    const found = withFile(path, (descriptor, about) => success(searchOnce(descriptor, about)))
+    if (found.ok && found.value !== undefined) return { version: found.value }
+    exists ||= found.ok || found.kind !== 'missing'
+  }
+  return exists ? { version: unknownVersion, isVersionUnreadable: true } : { version: unknownVersion }
+}
+
+/** The checks of an agent ask for the same program, each by another path. */
+let last: { readonly identity: string; readonly version: string | undefined } | undefined
+
+function searchOnce(descriptor: number, { dev, ino, size, ctimeMs }: Stats): string | undefined {
+  const identity: string = `${dev} ${ino} ${size} ${ctimeMs}`
+  if (last?.identity !== identity) last = { identity, version: searchProgram(descriptor, size) }
+  return last.version
+}
+
+const title = 'Keepalived v'
+/** Bytes. New memory for the whole program would cost more time than the search. */
+const step = 32_768
+
+function searchProgram(descriptor: number, size: number): string | undefined {
+  // The parts overlap, because the text may begin at the end of one.
+  const part = Buffer.allocUnsafe(step + 32)
+  for (let at = 0; at < Math.min(size, sizeLimit); at += step) {
+    const version = findVersion(part.subarray(0, readSync(descriptor, part, 0, part.length, at)))
+    if (version !== undefined) return version
+  }
+  return undefined
+}
+
+/** Finds `Keepalived v2.2.7 (01/16,2022)` in a part of the program. */
+function findVersion(program: Buffer): string | undefined {
+  for (let at = program.indexOf(title); at >= 0 && at < step; at = program.indexOf(title, at + 1)) {
+    const start = at + title.length
+    const [version] = /^\d{1,3}\.\d{1,3}\.\d{1,3}/.exec(program.toString('latin1', start, start + 12)) ?? []
+    if (version !== undefined) return version
+  }
+  return undefined
+}

@@ -1,0 +1,137 @@
+import { readdirSync, statSync } from 'node:fs'
+import type { Deadline } from '@lvs/plugin'
+import { asksForPassword, isForbidden, isUnlisted } from '#parsers/host/sudo-messages.ts'
+import { attempt } from '../attempt.ts'
+import { diskStore } from '../files/disk-store.ts'
+import { readFile } from '../files/file.ts'
+import { findOwnId } from '../files/store.ts'
+import { openStored, type StoredFile } from '../files/stored-file.ts'
+import { storedFiles } from '../files/stored-files.ts'
+import { success } from '../outcome.ts'
+import { type CommandOutcome, runCommand } from './command.ts'
+
+/** What sudo has answered to this user. */
+interface Answers {
+  /** The answers only count while describeRules() returns this. */
+  readonly rules?: string
+  /** The user has no rule without a password. */
+  readonly isRefused?: boolean
+  /** sudoers has a rule for the user. */
+  readonly isListed?: boolean
+  /** Whether each of these commands is allowed. */
+  readonly commands?: Readonly<Record<string, boolean>>
+}
+
+const needsPassword = 'sudo: a password is required\n'
+
+/**
+ * Runs `sudo -n COMMAND` only if sudo will allow it: by default, sudo reports each refusal to root by mail.
+ * It first asks questions that send no mail, and remembers the answers. Only a user whose rules need a password causes a mail, once a day.
+ * @param subject the name of the command in the memory
+ */
+export async function runSudo(
+  argv: readonly string[],
+  deadline: Deadline,
+  subject: string = argv.join(' '),
+): Promise<CommandOutcome> {
+  if (process.getuid?.() === 0) return runCommand('sudo', argv, deadline)
+  const file: StoredFile<Answers> = openAnswers()
+  const run: CommandOutcome = await runIfAllowed(argv, subject, file, deadline)
+  return run.ok && file.failure ? success({ ...run.value, unsaved: file.failure }) : run
+}
+
+export async function hasUsedSudo(argv: readonly string[]): Promise<boolean> {
+  return (await loadAnswers(openAnswers())).commands?.[argv.join(' ')] === true
+}
+
+async function runIfAllowed(
+  argv: readonly string[],
+  subject: string,
+  file: StoredFile<Answers>,
+  deadline: Deadline,
+): Promise<CommandOutcome> {
+  const { isRefused, isListed, commands = {} } = await loadAnswers(file)
+  if (isRefused || commands[subject] === false) return refuse()
+  if (commands[subject] === undefined) {
+    const refused =
+      (isListed ? undefined : await askIfListed(file, deadline)) ??
+      (await askIfAllowed(argv, subject, file, deadline))
+    if (refused !== undefined) return refused
+  }
+  const run: CommandOutcome = await runCommand('sudo', argv, deadline)
+  const isAllowed = !isDenied(run)
+  if (commands[subject] !== isAllowed) await addAnswers(file, { commands: { [subject]: isAllowed } })
+  return run
+}
+
+/** `sudo -v` sends no mail about a user without any rule, but `sudo -l` does. For administrators it is the other way round. */
+async function askIfListed(
+  file: StoredFile<Answers>,
+  deadline: Deadline,
+): Promise<CommandOutcome | undefined> {
+  if (await isAdministrator()) return undefined
+  const answer: CommandOutcome = await runCommand('sudo', ['-n', '-v'], deadline)
+  if (!answer.ok) return answer
+  if (!isUnlisted(answer.value.stderr)) return void (await addAnswers(file, { isListed: true }))
+  await addAnswers(file, { isRefused: true })
+  return refuse()
+}
+
+/** @returns the refusal, if there is one */
+async function askIfAllowed(
+  argv: readonly string[],
+  subject: string,
+  file: StoredFile<Answers>,
+  deadline: Deadline,
+): Promise<CommandOutcome | undefined> {
+  const answer: CommandOutcome = await runCommand('sudo', ['-l', ...argv], deadline)
+  if (!answer.ok) return answer
+  if (answer.value.exitCode === 0) return undefined
+  const { stderr } = answer.value
+  if (asksForPassword(stderr) || isUnlisted(stderr)) await addAnswers(file, { isRefused: true })
+  else if (stderr === '' || isForbidden(stderr)) await addAnswers(file, { commands: { [subject]: false } })
+  return refuse(`${stderr}${needsPassword}`)
+}
+
+async function isAdministrator(): Promise<boolean> {
+  const groups = await readFile('/etc/group', 16_000_000)
+  const lines = groups.ok ? groups.value.toString().matchAll(/^(?:sudo|wheel|admin):[^:\n]*:(\d+):/gm) : []
+  return [...lines].some(([, id]) => process.getgroups?.().includes(Number(id)))
+}
+
+function isDenied(run: CommandOutcome): boolean {
+  return run.ok && run.value.exitCode === 1 && isForbidden(run.value.stderr)
+}
+
+function refuse(stderr: string = needsPassword): CommandOutcome {
+  return success({ exitCode: 1, signal: undefined, stdout: '', stderr, cut: false })
+}
+
+function openAnswers(): StoredFile<Answers> {
+  return openStored<Answers>('sudo', `${findOwnId()}`, { store: diskStore })
+}
+
+async function loadAnswers(file: StoredFile<Answers>): Promise<Answers> {
+  const saved: Answers | undefined = await file.load()
+  return saved?.rules === describeRules() ? saved : {}
+}
+
+/** Several commands run at once. Each waits for this, so that it does not overwrite the answer of another. */
+let saving: Promise<unknown> = Promise.resolve()
+
+function addAnswers(file: StoredFile<Answers>, news: Answers): Promise<unknown> {
+  saving = saving.then(async () => {
+    const known: Answers = await loadAnswers(file)
+    const commands = { ...known.commands, ...news.commands }
+    await file.save({ ...known, ...news, commands, rules: describeRules() })
+  })
+  return saving
+}
+
+/** The result changes each day, and with the rules and the groups. Users can see the times of these files, but not their content. */
+function describeRules(): string {
+  const folder: string = '/etc/sudoers.d'
+  const included: string[] = (attempt(() => readdirSync(folder)) ?? []).map(name => `${folder}/${name}`)
+  const times = ['/etc/sudoers', folder, ...included].map(path => attempt(() => statSync(path).ctimeMs))
+  return JSON.stringify([Math.floor(Date.now() / storedFiles.sudo.lifetime), process.getgroups?.(), times])
+}

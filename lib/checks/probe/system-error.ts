@@ -1,0 +1,26 @@
+import { blameLookalike, codeOf, describeSystemError } from '@lvs/plugin/text'
+import type { Hint } from '#core/action.ts'
+import { type Failure, type FailureKind, failure } from './outcome.ts'
+
+const kinds: Readonly<Record<string, FailureKind>> = {
+  ENOENT: 'missing',
+  ENOTDIR: 'missing',
+  ESRCH: 'missing',
+  EACCES: 'denied',
+  EPERM: 'denied',
+}
+
+/**
+ * The failure of a system call: `cannot read '/etc/x': permission denied`.
+ * @param action `cannot read '/etc/x'`
+ * @param grant writes the hint if this user lacks a permission
+ */
+export function explainSystemError(action: string, error: unknown, grant?: () => Hint): Failure {
+  const kind = kinds[codeOf(error)] ?? 'malformed'
+  const pasted: string | undefined = kind === 'missing' ? blameLookalike(action) : undefined
+  return failure(
+    kind,
+    `${action}: ${describeSystemError(error)}${pasted ? `, and its name ${pasted}` : ''}`,
+    kind === 'denied' ? grant?.() : undefined,
+  )
+}

@@ -1,0 +1,47 @@
+import { existsSync } from 'node:fs'
+import { sshVariable } from '#core/ssh-call.ts'
+import { type Family, families, systems } from '#core/systems.ts'
+import { parseFamily } from '#parsers/host/os-release.ts'
+import { readSystemFile } from './attempt.ts'
+
+/** What a hint must know about the host that runs the check. */
+export interface ThisHost {
+  /** undefined for a distribution of another family. */
+  readonly family: Family | undefined
+  /** The user that runs the checks for the monitoring system. */
+  readonly user: string
+}
+
+/** Reads files, so call it only when a hint needs it. */
+export function describeThisHost(): ThisHost {
+  const family: Family | undefined = findFamily()
+  return { family, user: findAgentUser() ?? systems[family ?? 'debian'].nrpe.user }
+}
+
+/**
+ * Some relatives of Red Hat do not name it, but they have its installer.
+ * @param root the root folder of the host, without the last slash
+ */
+export function findFamily(root = ''): Family | undefined {
+  return (
+    parseFamily(
+      readSystemFile(`${root}/etc/os-release`) ?? readSystemFile(`${root}/usr/lib/os-release`) ?? '',
+    ) ?? families.find(family => existsSync(`${root}/usr/bin/${systems[family].installer}`))
+  )
+}
+
+/** The user of this process, if the monitoring host has logged in with it. */
+export function findSshUser(): string | undefined {
+  return process.env[sshVariable] === undefined ? undefined : findAgentUser()
+}
+
+/** The user of this process, if it is that of a daemon or of ssh. A person who tries a check is not the agent. */
+function findAgentUser(): string | undefined {
+  try {
+    // An import would cost each check time at its start.
+    const { uid, username } = process.getBuiltinModule('node:os').userInfo()
+    return uid > 0 && (uid < 1000 || process.env[sshVariable] !== undefined) ? username : undefined
+  } catch {
+    return undefined
+  }
+}

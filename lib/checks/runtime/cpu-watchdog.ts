@@ -1,0 +1,136 @@
+import { closeSync, openSync, readFileSync } from 'node:fs'
+import { type Deadline, remaining } from '@lvs/plugin'
+import { graceMs, isStarved } from '@lvs/plugin/runner'
+import type { Probes } from '#probe/probes.ts'
+
+/** Watches a check that has a process for itself. */
+export interface Watchdog {
+  readonly probes: Probes
+  /** The code after `await resume()` is watched, until it waits for the world again. */
+  resume(): Promise<void>
+}
+
+/** Even a quadratic algorithm is done with so few bytes at once. */
+const harmlessBytes = 16_384
+/** Behind the door, the caller has a time limit of its own, and the keeper kills the check. So a usual look needs no thread. */
+const harmlessBehindDoor = 262_144
+/** Each look costs a thread, and a whole cluster has thousands of connections. Their answers have limits of their own. */
+const watchedConnections = 200
+/** A check that has lost so much time ends at its deadline. Judging what it knows would take many seconds. */
+const hopeless = { ms: 20_000, share: 0.9 }
+const connectingProbes: readonly string[] = ['tcp', 'udp', 'udpExchange', 'http']
+
+/**
+ * Ends a check that computes beyond its deadline. No timer fires while JavaScript runs, but node:vm can stop a script from another
+ * thread. So all code that follows the answer of a probe runs inside such a script. The thread exists only meanwhile, and
+ * only after the check has read keepalived.conf or many bytes, or on an overloaded host.
+ * @param isSlow the process has started slowly
+ * @param giveUp must end the process: all its promises are lost
+ */
+export function watchComputing(
+  probes: Probes,
+  deadline: Deadline,
+  isSlow: boolean,
+  giveUp: () => never,
+): Watchdog {
+  const harmless: number = probes.door === undefined ? harmlessBytes : harmlessBehindDoor
+  probes.door?.killAfter(deadline.seconds)
+  let bytes = 0
+  let connections = 0
+  let isWatched = false
+  let isFarFromLimit: boolean | undefined
+  const endIfHopeless = (): void => {
+    if (remaining(deadline) > 0) return
+    if ((deadline.lost?.() ?? 0) > Math.max(hopeless.ms, hopeless.share * deadline.elapsed())) giveUp()
+  }
+  deadline.signal.addEventListener('abort', endIfHopeless)
+  const resume = async () => {
+    if (isWatched || (bytes < harmless && !isSlow && !isStarved(deadline))) return
+    await new Promise<void>(resolve =>
+      setImmediate(() => {
+        // The timer of the deadline has to wait for all work of this turn.
+        endIfHopeless()
+        resolve()
+        isFarFromLimit ??= readFileLimit() >= ampleFiles
+        if (!isFarFromLimit && !hasSpareFiles()) return
+        isWatched = true
+        // After the deadline, the check still has to judge what it knows.
+        if (!runPromises(Math.max(remaining(deadline), graceMs) + graceMs)) giveUp()
+        isWatched = false
+      }),
+    )
+  }
+  const {
+    environment,
+    store,
+    door,
+    whyNoDoor,
+    noteFirewall,
+    noteGap: _,
+    noteDistrust: _d,
+    ...others
+  } = probes
+  const watched = Object.entries<(...asked: never[]) => Promise<unknown>>(others).map(([name, ask]) => [
+    name,
+    async (...asked: never[]) => {
+      // A few bytes of keepalived.conf can stand for millions, and this probe expands them.
+      if (name === 'configFiles') {
+        bytes += harmlessBytes
+        await resume()
+      }
+      const answer = await ask(...asked)
+      if (connectingProbes.includes(name) && ++connections > watchedConnections) return answer
+      if (bytes < harmless) bytes += countBytes(answer)
+      await resume()
+      return answer
+    },
+  ])
+  return {
+    probes: { environment, store, door, whyNoDoor, noteFirewall, ...Object.fromEntries(watched) },
+    resume,
+  }
+}
+
+/** Runs all code that waits for fulfilled promises. Returns false if it had to be stopped. */
+function runPromises(ms: number): boolean {
+  try {
+    // Node has no public name for this function. The binary contains its version of Node, and a test relies on it.
+    process
+      .getBuiltinModule('node:vm')
+      .runInThisContext('process._tickCallback()', { timeout: Math.ceil(ms) })
+    return true
+  } catch (error) {
+    if (Object(error).code === 'ERR_SCRIPT_EXECUTION_TIMEOUT') return false
+    throw error
+  }
+}
+
+/** No check opens so many files at once. */
+const ampleFiles = 16_384
+
+function readFileLimit(): number {
+  try {
+    return Number(/^Max open files +(\d+)/m.exec(readFileSync('/proc/self/limits', 'utf8'))?.[1])
+  } catch {
+    return 0
+  }
+}
+
+/** The thread needs some file descriptors, and Node aborts without them. The check must keep some too. */
+function hasSpareFiles(): boolean {
+  const opened: number[] = []
+  try {
+    while (opened.length < 16) opened.push(openSync('/dev/null', 'r'))
+    return true
+  } catch {
+    return false
+  } finally {
+    for (const each of opened) closeSync(each)
+  }
+}
+
+function countBytes(value: unknown): number {
+  if (typeof value === 'string' || value instanceof Buffer) return value.length
+  if (typeof value !== 'object' || value === null) return 0
+  return Object.values(value).reduce<number>((sum, each) => sum + countBytes(each), 0)
+}

@@ -1,0 +1,133 @@
+/** One request to the door. It needs no check, so that `lvs-checks ssh-command` can start without them. */
+import { statSync } from 'node:fs'
+import { connect } from 'node:net'
+import { type Deadline, raceDeadline, remaining } from '@lvs/plugin'
+import type { Result } from '@lvs/plugin/runner'
+import { codeOf, quoteWord } from '@lvs/plugin/text'
+import { fix, type Hint, look } from '#core/action.ts'
+import { doorRefusal, locateDoor, progress } from '#core/door.ts'
+import { type Failure, failure, type Outcome, success } from '#probe/outcome.ts'
+import { pause } from '#probe/pause.ts'
+import { explainSystemError } from '#probe/system-error.ts'
+import { type DoorUser, hasSystemd, nameDoor } from './settings.ts'
+
+/** What a caller sends to the reader, as JSON. */
+export interface DoorRequest {
+  /** The name of a check, and its options. */
+  readonly words: readonly string[]
+  readonly colour: boolean
+  readonly isTerminal?: boolean
+  /** NRPE has started the caller. */
+  readonly isNrpe: boolean
+  /** The network namespace of the caller. A check is about that one. */
+  readonly network?: number | undefined
+  /** The `--allow` of a key for ssh. The reader then only allows the further options that both the key and root allow. */
+  readonly keyAllows?: readonly string[] | undefined
+  /** A caller of 0.12.0 would print the bytes of `progress`. */
+  readonly readsProgress?: boolean
+}
+
+/** Seconds beside -t: the reader must start, and a check ends a second after its limit. */
+export const spareSeconds: number = 5
+/** Milliseconds before each further try. systemd starts a keeper again after a second. */
+const pauses: readonly number[] = [100, 400, 1_500]
+/** Milliseconds in which a door must begin or queue a call. */
+const silentMs: number = 5_000
+/** Milliseconds that this process has needed to start. */
+const startMs: number = process.uptime() * 1000
+
+export function identifyNetwork(): number | undefined {
+  return statSync('/proc/self/ns/net', { throwIfNoEntry: false })?.ino
+}
+
+/**
+ * The failure is `denied` if the door is not meant for this call. Any other kind is a fault of the door, and has the way out.
+ * @param deadline the -t of the check, and `spareSeconds`
+ */
+export async function askDoor(
+  user: DoorUser,
+  request: DoorRequest,
+  deadline: Deadline,
+): Promise<Outcome<Result>> {
+  let answer: Outcome<Result> = await askOnce(user, request, deadline)
+  for (const ms of pauses) {
+    if (answer.ok || answer.kind !== 'closed' || ms > findCheckMs(deadline) / 2) break
+    await pause(ms, deadline)
+    answer = await askOnce(user, request, deadline)
+  }
+  return answer
+}
+
+/** The milliseconds that are left of -t. */
+function findCheckMs(deadline: Deadline): number {
+  return Math.max(0, remaining(deadline) - spareSeconds * 1000)
+}
+
+/** Like askDoor(), but without waiting for a keeper that is starting. */
+export async function askOnce(
+  user: DoorUser,
+  request: DoorRequest,
+  deadline: Deadline,
+): Promise<Outcome<Result>> {
+  const socket = connect({ path: locateDoor(user.uid) }).setEncoding('utf8')
+  let text: string = ''
+  let timer: NodeJS.Timeout | undefined
+  const expire = (): Failure => explainDelay(text, Math.round(deadline.elapsed() / 1000), user)
+  const answer = await raceDeadline<Outcome<Result>>(deadline, expire, settle => {
+    // A frozen door leaves time for a check without it. On an overloaded host, the reader starts as slowly as this process.
+    const patience: number = Math.max(Math.min(silentMs, findCheckMs(deadline) / 2), 1_000, 5 * startMs)
+    timer = setTimeout(() => setImmediate(() => text === '' && settle(expire())), patience)
+    socket.on('data', (part: string) => {
+      if (text === '' && part.startsWith(progress.queued)) {
+        clearTimeout(timer)
+        timer = setTimeout(() => settle(expire()), findCheckMs(deadline))
+      }
+      text += part
+    })
+    socket.on('error', error => {
+      if ('syscall' in error && error.syscall === 'connect') settle(explainUnreachable(error, user))
+    })
+    socket.once('close', () => settle(readAnswer(text, user)))
+    socket.end(JSON.stringify({ ...request, readsProgress: true }))
+  })
+  clearTimeout(timer)
+  socket.destroy()
+  return answer
+}
+
+function explainDelay(received: string, seconds: number, user: DoorUser): Failure {
+  if (received === '') return failure('timeout', `it has not reacted for ${seconds} s`, adviseRestart(user))
+  if (!received.startsWith(progress.queued))
+    return failure('timeout', `its check did not finish within ${seconds} s`, adviseRestart(user))
+  return failure('timeout', `it is busy with other calls, and gave no result within ${seconds} s`, [
+    fix('Run fewer checks at the same time, or use a larger -t'),
+    look('List the running calls', `pgrep -a -u ${quoteWord(user.name)}`),
+  ])
+}
+
+function explainUnreachable(error: Error, user: DoorUser): Failure {
+  return ['ENOENT', 'ECONNREFUSED'].includes(codeOf(error))
+    ? failure('closed', 'it is not running', adviseRestart(user))
+    : failure(
+        'unreachable',
+        explainSystemError(`cannot connect to ${locateDoor(user.uid)}`, error).text,
+        adviseRestart(user),
+      )
+}
+
+function adviseRestart(user: DoorUser): Hint {
+  const open = fix('Start it again as root', `lvs-checks door --open --user ${nameDoor(user)}`)
+  return hasSystemd()
+    ? [open, look('Read its log', `journalctl -n 20 -u lvs-checks-door@${nameDoor(user)}`)]
+    : [open]
+}
+
+function readAnswer(text: string, user: DoorUser): Outcome<Result> {
+  const stdout: string = text.slice(0, -2).replace(progress.queued, '').replace(progress.begun, '')
+  const exitCode = ([0, 1, 2, 3] as const).find(each => text.endsWith(`\0${each}`))
+  if (exitCode === undefined || stdout === '')
+    return failure('closed', 'it has ended the call without a result', adviseRestart(user))
+  if (!stdout.startsWith(doorRefusal)) return success({ exitCode, stdout })
+  const [reason = '', step, command] = stdout.slice(doorRefusal.length).trim().split('\n')
+  return step === undefined ? failure('denied', reason) : failure('refused', reason, [fix(step, command)])
+}

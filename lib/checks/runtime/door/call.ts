@@ -1,0 +1,117 @@
+/** The caller's side of the door (ADR 0008). */
+
+import { exitCodes, type Signal } from '@lvs/plugin'
+import {
+  listGiven,
+  loadCall,
+  present,
+  type Result,
+  readCall,
+  renderLine,
+  run,
+  runCall,
+  startDeadline,
+  withoutReason,
+} from '@lvs/plugin/runner'
+import { quote } from '@lvs/plugin/text'
+import { doorService } from '#core/door.ts'
+import { explainChangeable } from '#probe/distrust.ts'
+import { type Failure, failure } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
+import type { Check, Surroundings } from '../check.ts'
+import { askDoor, type DoorRequest, identifyNetwork, spareSeconds } from './ask.ts'
+import { listUnallowed } from './options.ts'
+import { reportDoor } from './result.ts'
+import { findOwnUser } from './settings.ts'
+
+/** A call for which the door has given no result. */
+export interface Unanswered {
+  readonly problem: Failure
+  /** How long the caller has waited. */
+  readonly seconds: number
+  /** The caller has answered earlier calls. */
+  readonly hasStayed?: boolean
+}
+
+/** A file of options may contain any -t. */
+const longestSeconds: number = 3_600
+
+/** Lets the reader run a check of this host. If it does not, the check uses the rights of this user. */
+export async function runBehindDoor(
+  check: Check,
+  argv: readonly string[],
+  signal: Signal,
+  surroundings: Surroundings,
+): Promise<Result> {
+  const { probes, colour, isTerminal } = surroundings
+  const call = readCall(check, argv)
+  if ('exitCode' in call || (check.name === 'check_lvs_cluster' && !argv.includes('--agent')))
+    return run(check, argv, signal, surroundings)
+  // The door also allows the file of the running keepalived, which this user may not see.
+  const refused: string | undefined = listUnallowed(check.name, listGiven(call)).find(
+    option => !option.startsWith('config='),
+  )
+  if (refused !== undefined) {
+    const problem: Failure = failure(
+      'denied',
+      `the door does not allow the option ${quote(refused.replace(/=.*/s, ''))}`,
+    )
+    return runWithoutDoor(check, argv, signal, surroundings, { problem, seconds: 0 })
+  }
+  const seconds: number = call.values['extra-opts'].length > 0 ? longestSeconds : call.values.timeout
+  const deadline = startDeadline(seconds + spareSeconds, signal)
+  const request: DoorRequest = {
+    words: [check.name, ...argv],
+    colour,
+    isTerminal,
+    isNrpe: probes.environment('NRPE_PROGRAMVERSION').ok,
+    network: identifyNetwork(),
+  }
+  const answer = await askDoor(findOwnUser(), request, deadline).finally(() => deadline.stop())
+  if (answer.ok) return answer.value
+  return runWithoutDoor(check, argv, signal, surroundings, {
+    problem: answer,
+    seconds: deadline.elapsed() / 1000,
+  })
+}
+
+/** Runs a check with the rights of this user, in the time that the door has left. */
+export async function runWithoutDoor(
+  check: Check,
+  argv: readonly string[],
+  signal: Signal,
+  surroundings: Surroundings,
+  { problem, seconds, hasStayed }: Unanswered,
+): Promise<Result> {
+  const call = await loadCall(check, argv, surroundings.probes, surroundings.isTerminal)
+  if ('exitCode' in call) return withoutReason(call)
+  const whyNoDoor: Failure =
+    (problem.kind === 'closed' && (await findDistrustedProgram(surroundings.probes, problem))) || problem
+  const probes: Probes = { ...surroundings.probes, whyNoDoor }
+  const timeout: number = call.values.timeout - (problem.kind === 'denied' ? 0 : Math.floor(seconds))
+  // With less time, a healthy server might seem to be dead.
+  if (timeout >= call.values.timeout / 2) {
+    // The wait must not count as a slow start.
+    const isOwnProcess = seconds < 1 && !hasStayed && surroundings.isOwnProcess
+    return runCall({ ...call, values: { ...call.values, timeout } }, signal, {
+      ...surroundings,
+      probes,
+      isOwnProcess,
+    })
+  }
+  // The monitoring host shows only one line of an agent without an answer.
+  if (check.name === 'check_lvs_cluster')
+    return {
+      exitCode: exitCodes.UNKNOWN,
+      stdout: renderLine(doorService, 'UNKNOWN', `the door fails: ${whyNoDoor.text}`),
+    }
+  return present(call, { finding: reportDoor(whyNoDoor) }, surroundings)
+}
+
+/** The keeper ends for this reason, so it cannot report it. */
+async function findDistrustedProgram(probes: Probes, { hint = [] }: Failure): Promise<Failure | undefined> {
+  const about = await probes.describeFile(process.execPath)
+  const [changeable] = about.ok ? about.value.changeable : []
+  const distrust = changeable && explainChangeable(changeable.path)
+  return distrust && { ...distrust, hint: [...(distrust.hint ?? []), ...hint.slice(0, 1)] }
+}

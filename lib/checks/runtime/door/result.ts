@@ -1,0 +1,71 @@
+/** What the result of a check says about a door that has not helped it. */
+
+import { group, say, statementsOf, worst } from '@lvs/plugin'
+import { applyStates, listGiven } from '@lvs/plugin/runner'
+import { type FindingOf, makeReporter } from '#core/finding.ts'
+import { thisHost } from '#core/phrase.ts'
+import { locateConfig } from '#probe/host/keepalived-config.ts'
+import type { Failure } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
+import type { Call } from '../check.ts'
+import { listUnallowed } from './options.ts'
+import { doorRules, lackingRights } from './rules.ts'
+
+const report = makeReporter(doorRules)
+
+/** These checks read the packet filter or ipvsadm at each run. The others only need the door on a host that closes their sources. */
+const alwaysNeedDoor: readonly string[] = ['check_lvs_director', 'check_lvs_realserver', 'check_ipvs_drift']
+
+export function reportDoor({ text, hint }: Failure): FindingOf {
+  return report('door-failed', say`the door on ${thisHost} fails: ${text}`, {
+    values: { reason: text },
+    explanation: ['Without the door, the check does not see what only root sees. It may miss a fault.'],
+    actions: hint,
+  })
+}
+
+/** Adds the failure of the door to the result of a check that needs it. */
+export async function addDoorFailure(
+  call: Call,
+  finding: FindingOf,
+  problem: Failure,
+  probes: Probes,
+): Promise<{ readonly finding: FindingOf; readonly forCluster?: FindingOf }> {
+  if (!needsDoor(call, finding)) return { finding }
+  if (problem.kind === 'denied') {
+    const note: string = `the check has only the rights of its user, because ${problem.text}`
+    return { finding: { ...finding, notes: [...(finding.notes ?? []), note] } }
+  }
+  if (probes.door === undefined && !(await isAllowed(call, probes))) return { finding }
+  const door: FindingOf = applyStates(call, reportDoor(problem))
+  const complete: FindingOf = putFirst(door, finding)
+  // UNKNOWN would replace the state of a WARNING that the check has still found.
+  if (finding.state !== 'WARNING' || door.state !== 'UNKNOWN') return { finding: complete }
+  const gap = {
+    subject: 'what only root sees',
+    reason: `the door fails: ${problem.text}`,
+    actions: door.actions ?? [],
+  }
+  return { finding: { ...finding, unchecked: [gap, ...(finding.unchecked ?? [])] }, forCluster: complete }
+}
+
+function putFirst(door: FindingOf, { unchecked, notes, ...root }: FindingOf): FindingOf {
+  const joined: FindingOf =
+    root.kind === 'group'
+      ? { ...root, state: worst([door.state, root.state]), children: [door, ...root.children] }
+      : group(root.text, [door, root])
+  return { ...joined, unchecked, notes }
+}
+
+function needsDoor({ check, mode, values }: Call, finding: FindingOf): boolean {
+  if (!Object.hasOwn(check.rules, 'door-failed')) return false
+  if (alwaysNeedDoor.includes(check.name) && mode.isAboutItsHost?.(values)) return true
+  return statementsOf(finding).some(({ rule = '' }) => lackingRights.includes(rule))
+}
+
+/** Whether a working door would run this call. */
+async function isAllowed(call: Call, probes: Probes): Promise<boolean> {
+  const options: string[] = listUnallowed(call.check.name, listGiven({ ...call, fileWords: [] }))
+  const used = options.length === 0 ? undefined : await locateConfig({}, probes)
+  return options.every(option => used?.ok && option === `config=${used.value.path}`)
+}

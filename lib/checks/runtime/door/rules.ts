@@ -1,0 +1,31 @@
+import type { Rules } from '#core/rule.ts'
+
+/** The rules that show that a check lacks a right of the door. */
+export const lackingRights: readonly string[] = [
+  'backup-unreadable',
+  'config-unreadable',
+  'file-unreadable',
+  'firewall-unreadable',
+  'include-unreadable',
+  'keepalived-unknown',
+  'log-unreadable',
+  'not-permitted',
+  'peer-unreadable',
+  'script-unseen',
+  'script-user-unseen',
+  'table-unreadable',
+  'vip-script-unreadable',
+]
+
+/** Each check of a director or a real server has this rule. */
+export const doorRules = {
+  'door-failed': {
+    state: 'UNKNOWN',
+    basis: 'risk',
+    when: 'the check needs its door, but the door is stopped, frozen or busy, or it distrusts a file',
+    traits: ['hides configuration'],
+    reads: [],
+    breaks: [],
+    explains: lackingRights,
+  },
+} as const satisfies Rules

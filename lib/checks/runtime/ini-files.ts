@@ -1,0 +1,32 @@
+import type { IniFiles } from '@lvs/plugin/runner'
+import { quote, quoteWord } from '@lvs/plugin/text'
+import { fix } from '#core/action.ts'
+import { failure, type Outcome, valueIfOk } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
+
+/** The files of --extra-opts, as the probes of a check read them. */
+export function openIniFiles(probes: Probes): IniFiles {
+  return {
+    readVariable: name => valueIfOk(probes.environment(name)) ?? '',
+    find: path => probes.describeFile(path),
+    read: (path, maxBytes) => readTrusted(path, maxBytes, probes),
+  }
+}
+
+/** A rule of sudo may allow one fixed command line. Its user must not be able to add options through the file. */
+async function readTrusted(file: string, maxBytes: number, probes: Probes): Promise<Outcome<Buffer>> {
+  const caller = Number(valueIfOk(probes.environment('SUDO_UID')) ?? '')
+  if (caller === 0 || process.geteuid?.() !== 0) {
+    const content = await probes.readFile(file, maxBytes)
+    if (content.ok) probes.door?.demandRoot(file)
+    return content
+  }
+  const { readOpenFile, withFile } = await import('#probe/files/file.ts')
+  return withFile(file, (descriptor, about) => {
+    if (about.uid !== caller && (about.mode & 0o022) === 0)
+      return readOpenFile(file, descriptor, about, maxBytes)
+    return failure('denied', `the check runs with sudo, but the calling user may change ${quote(file)}`, [
+      fix('Give the file to root', `chown root ${quoteWord(file)} && chmod go-w ${quoteWord(file)}`),
+    ])
+  })
+}

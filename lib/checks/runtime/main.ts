@@ -1,0 +1,61 @@
+import type { Signal } from '@lvs/plugin'
+import { describeProcess, type Result, run, runProcess, Switch } from '@lvs/plugin/runner'
+import { splitWords } from '@lvs/plugin/text'
+import { programService } from '#core/program.ts'
+import { isAgentCheck, newerOptionsVariable, sshVariable } from '#core/ssh-call.ts'
+import { waitForClosing } from '#probe/net/closing.ts'
+import { withGuard } from '#probe/programs/kill-children.ts'
+import type { Check, Surroundings } from './check.ts'
+import { hasDoor } from './door/settings.ts'
+import { world } from './real-probes.ts'
+
+/** Runs a command as a process: prints its result and exits with its code. */
+export function main(start: (signal: AbortSignal) => Promise<Result> | Result): Promise<never> {
+  const controller = new AbortController()
+  // A person may read the output of a command in a pager, at any speed.
+  return runGuarded(controller, () => start(controller.signal), Number.POSITIVE_INFINITY)
+}
+
+/** Runs a check with the words of this process: in the executable, or from its source with `node plugins/check_x.ts`. */
+export function mainOf(check: Check): Promise<never> {
+  const newer = process.env[sshVariable] && process.env[newerOptionsVariable]
+  const words = [...process.argv.slice(2), ...(newer ? splitWords(newer) : [])]
+  // Node would have to load AbortController first.
+  const signal = new Switch()
+  const runHere = () => runWithBestSight(check, words, signal, ownProcess())
+  if (process.env[sshVariable] !== 'sudo') return runGuarded(signal, runHere)
+  return runGuarded(
+    signal,
+    async () => (await (await import('./as-root.ts')).runAsRoot(check.name, words, signal)) ?? runHere(),
+  )
+}
+
+/** Runs a check behind the door if this user has one, and otherwise in this process. */
+export async function runWithBestSight(
+  check: Check,
+  words: readonly string[],
+  signal: Signal,
+  surroundings: Surroundings,
+): Promise<Result> {
+  if (!isAgentCheck(check.name) || !hasDoor()) return run(check, words, signal, surroundings)
+  return (await import('./door/call.ts')).runBehindDoor(check, words, signal, surroundings)
+}
+
+/** The surroundings of a check that has this process for itself. */
+export function ownProcess(): Surroundings {
+  return describeProcess(programService, world)
+}
+
+/** Runs a process whose programs and connections end with it. */
+function runGuarded(
+  controller: { abort(): void },
+  start: () => Promise<Result> | Result,
+  patience?: number,
+): Promise<never> {
+  const work = async (): Promise<Result> => {
+    const result: Result = await withGuard(start)
+    await waitForClosing()
+    return result
+  }
+  return runProcess(programService, controller, work, patience)
+}

@@ -1,0 +1,62 @@
+import { diskStore } from '#probe/files/disk-store.ts'
+import { failure, success } from '#probe/outcome.ts'
+import { askFairly, doubts } from '#probe/overload.ts'
+import type { Probes } from '#probe/probes.ts'
+
+/**
+ * The real probes. Each is loaded when it is first asked: start-up is what our users pay for, and a check uses
+ * one or two of them.
+ */
+export const world: Probes = {
+  ping: (request, deadline) =>
+    askFairly(
+      deadline,
+      async () => (await import('#probe/net/ping.ts')).ping(request, deadline),
+      doubts.ping,
+    ),
+  tcp: (request, deadline) =>
+    askFairly(
+      deadline,
+      async () => (await import('#probe/net/tcp.ts')).converse(request, deadline),
+      doubts.tcp,
+    ),
+  udp: (request, deadline) =>
+    askFairly(deadline, async () => (await import('#probe/net/udp.ts')).askByUdp(request, deadline)),
+  resolve: async (...given) => (await import('#probe/net/resolve.ts')).resolve(...given),
+  udpExchange: (request, deadline) =>
+    askFairly(deadline, async () => (await import('#probe/net/udp-exchange.ts')).exchange(request, deadline)),
+  http: (request, deadline) =>
+    askFairly(
+      deadline,
+      async () => (await import('#probe/http/http.ts')).request(request, deadline),
+      doubts.http,
+    ),
+  command: async (program, argv, deadline) => {
+    if (program === 'sudo') return (await import('#probe/programs/sudo.ts')).runSudo(argv, deadline)
+    const run = async () => (await import('#probe/programs/command.ts')).runCommand(program, argv, deadline)
+    return /(?:^|\/)(?:ssh|check_nrpe)$/.test(program) ? askFairly(deadline, run, doubts.transport) : run()
+  },
+  hasUsedSudo: async argv => (await import('#probe/programs/sudo.ts')).hasUsedSudo(argv),
+  findProgram: async (...asked) => (await import('#probe/programs/command.ts')).locateProgram(...asked),
+  readFile: async (...asked) => (await import('#probe/files/file.ts')).readFile(...asked),
+  readFileStart: async (...asked) => (await import('#probe/files/file.ts')).readFileStart(...asked),
+  readFileEnd: async (...asked) => (await import('#probe/files/file-end.ts')).readFileEnd(...asked),
+  listFolder: async (...asked) => (await import('#probe/files/folder.ts')).listFolder(...asked),
+  readSysctls: async (...asked) =>
+    (await import('#probe/files/network-sysctls.ts')).readNetworkSysctls(...asked),
+  configFiles: async (...asked) => (await import('#probe/files/config-files.ts')).readConfigFiles(...asked),
+  describeFile: async path => (await import('#probe/files/file-facts.ts')).describeFile(path),
+  describeSpace: async (...asked) => (await import('#probe/files/disk-space.ts')).describeSpace(...asked),
+  hasReader: async (...asked) => (await import('#probe/files/syslog-socket.ts')).hasReader(...asked),
+  statistics: async (...asked) => (await import('#probe/net/statistics.ts')).askStatistics(...asked),
+  match: async (...asked) => (await import('#probe/http/pattern.ts')).matchWithin(...asked),
+  store: diskStore,
+  storesOfMonitoring: async () => (await import('#probe/files/store-users.ts')).listStoresOfMonitoring(),
+  thisHost: async () => (await import('#probe/this-host.ts')).describeThisHost(),
+  environment: name => {
+    const value = process.env[name]
+    return value === undefined
+      ? failure('missing', `the environment variable ${name} is not set`)
+      : success(value)
+  },
+}

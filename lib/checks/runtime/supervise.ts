@@ -1,0 +1,71 @@
+import { type Gap, remaining } from '@lvs/plugin'
+import type { Examined as PluginExamined, Run, Supervisor } from '@lvs/plugin/runner'
+import type { FindingOf } from '#core/finding.ts'
+import type { ConfigFiles } from '#parsers/keepalived/sources.ts'
+import { waitForClosing } from '#probe/net/closing.ts'
+import type { Probes } from '#probe/probes.ts'
+import type { Check } from './check.ts'
+import { watchComputing } from './cpu-watchdog.ts'
+import { withGaps } from './gaps.ts'
+
+/** The result of one of our checks before it is rendered. */
+export interface Examined extends PluginExamined {
+  readonly finding: FindingOf
+  /** The finding that an agent sends, if that has a further problem. */
+  readonly forCluster?: FindingOf
+}
+
+/**
+ * Supervises one run of a check. It ends computing at the deadline, and adds to the result what the probes have noted:
+ * sources that were not read, remarks about keepalived.conf, and a failure of the privileged helper.
+ */
+export function supervise({
+  call,
+  surroundings,
+  deadline,
+  signal,
+  isSlow,
+  giveUp,
+}: Run<Check, Probes>): Supervisor {
+  const { mode, values } = call
+  const { probes, exit } = surroundings
+  const watch = exit && watchComputing(probes, deadline, isSlow, () => exit(giveUp()))
+  const gaps: Gap[] = []
+  const configs: ConfigFiles[] = []
+  let { whyNoDoor } = probes
+  const watched: Probes = watch?.probes ?? probes
+  const noting: Probes = {
+    ...watched,
+    async configFiles(path, id, own, reader, ...rest) {
+      const given = values['keepalived-version'] as string | undefined
+      const files = await watched.configFiles(path, id, own, given ?? reader, ...rest)
+      if (files.ok && ('keepalived-version' in mode.options || path === values.config))
+        configs.push(files.value)
+      return files
+    },
+    noteGap: gap => void gaps.push(gap),
+    noteDistrust: problem => {
+      whyNoDoor ??= problem
+    },
+  }
+  return {
+    async gather() {
+      if (isSlow) await watch?.resume()
+      return mode.gather(values, noting, deadline)
+    },
+    async judge(facts) {
+      await watch?.resume()
+      let finding = withGaps(mode.judge(facts, values), gaps)
+      if (configs.length > 0)
+        finding = (await import('./config-notes.ts')).addConfigNotes(finding, configs, call)
+      return mode.store?.(finding, values, probes, deadline.today()) ?? finding
+    },
+    async conclude(examined: Examined): Promise<Examined> {
+      // The caller may give up at the time limit, so the result must be out a second before.
+      if (exit) await waitForClosing(signal.aborted ? 0 : remaining(deadline) - 1_000)
+      if (whyNoDoor === undefined) return examined
+      const { addDoorFailure } = await import('./door/result.ts')
+      return { ...examined, ...(await addDoorFailure(call, examined.finding, whyNoDoor, probes)) }
+    },
+  }
+}

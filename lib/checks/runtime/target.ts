@@ -1,0 +1,36 @@
+import { listGiven } from '@lvs/plugin/runner'
+import { shorten } from '@lvs/plugin/text'
+import type { Call } from './check.ts'
+
+/** These options tell one call of a check from the others. */
+const targetOptions = [
+  'IP-address',
+  'hostname',
+  'method',
+  'vip',
+  'local-service',
+  'port',
+  'url',
+  'query',
+  'type',
+  'transport',
+  'site',
+  'config',
+  'peer',
+  'udp',
+  'extra-opts',
+]
+
+/** What a call checks, without passwords and queries: `192.0.2.10 80 /health`. */
+export function describeTarget(call: Call): string {
+  // A section stands for its options, which may be secret.
+  const given = listGiven({ ...call, fileWords: [] })
+  const words: string[] = given
+    .filter(({ name, value }) => targetOptions.includes(name) && value !== '')
+    .sort((one, other) => targetOptions.indexOf(one.name) - targetOptions.indexOf(other.name))
+    .map(({ name, value }) => value ?? name)
+  return shorten(
+    words.map(word => word.replace(/[?#;\uff1f].*/s, '').replace(/\/\/.*@/s, '//')).join(' '),
+    200,
+  )
+}

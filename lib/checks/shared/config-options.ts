@@ -1,0 +1,113 @@
+import {
+  type CommonValues,
+  chosenFamily,
+  file,
+  flag,
+  type Kind,
+  many,
+  type Range,
+  type Single,
+  single,
+  text,
+  warnsFirst,
+} from '@lvs/plugin'
+import { parseAddress } from '#core/address.ts'
+
+/** A keepalived.conf, as for keepalived -f. */
+export const configFile: Kind<string> = { ...file, example: '/etc/keepalived/keepalived.conf' }
+
+export const pidFile: Kind<string> = { ...file, example: '/run/keepalived.pid' }
+
+/** The id that selects lines with `@ID`, as for keepalived -i. */
+export const configId: Kind<string> = {
+  placeholder: 'ID',
+  expected: 'an id of at most 255 characters without blanks, such as lvs1',
+  example: 'lvs1',
+  parse: value => (/^[^\s\0]{1,255}$/.test(value) ? value : undefined),
+}
+
+export const keepalivedVersion: Kind<string> = {
+  placeholder: 'VERSION',
+  expected: 'a version of keepalived such as 2.3.3',
+  example: '2.3.3',
+  // Also as keepalived, rpm and dpkg print it: v2.1.5, 2.1.5-9.el8, 1:2.2.7-1+b2.
+  parse: value => /^(?:v|\d:)?(\d{1,3}\.\d{1,3}(?:\.\d{1,3})?)(?:-[\w.+~]+)?$/.exec(value)?.[1],
+}
+
+/** The runtime applies this option to each keepalived.conf that the check reads. */
+export function keepalivedVersionOption(section: string): Single<string> {
+  return single(keepalivedVersion, {
+    help: 'Read keepalived.conf as this version of keepalived does. Default: the installed one, or for a copy the newest.',
+    section,
+    since: '0.14.0',
+  })
+}
+
+const aboutId = 'The id that selects lines with @ID, as with keepalived -i.'
+const hostId = "this host's name up to the first dot"
+
+/** The end of the help for `--config` of a check that runs on a director. */
+export const configDefault = `Default: that of the running keepalived or of its service, or else ${configFile.example}.`
+
+/** `--config-id` of a check that runs on a director. */
+export function configIdOption(section: string, short?: string): Single<string> {
+  return single(configId, {
+    short,
+    help: `${aboutId} Default: that of keepalived if it uses this file, or else ${hostId}.`,
+    section,
+  })
+}
+
+/** `--config` and `--config-id` of a check that can also work without keepalived.conf. */
+export function configOptionsFor(section: string, help: string) {
+  return {
+    config: single(configFile, { help, section }),
+    'config-id': single(configId, { help: `${aboutId} Default: ${hostId}.`, section }),
+    'keepalived-version': keepalivedVersionOption(section),
+  } as const
+}
+
+export function checkConfigId(options: {
+  readonly config: string | undefined
+  readonly 'config-id': string | undefined
+  readonly 'keepalived-version': string | undefined
+}): string | undefined {
+  const given = (['config-id', 'keepalived-version'] as const).find(name => options[name] !== undefined)
+  return given === undefined || options.config !== undefined ? undefined : `--${given} requires --config FILE`
+}
+
+export const leaderScriptOption = many(text('NAME', 'chk_leader'), {
+  help: 'Only the leader of a database passes this tracked script: it fails on each standby on purpose. Repeatable.',
+  section: 'On the director',
+  since: '0.11.0',
+})
+
+export const noKeepalivedOption = (section: string) =>
+  flag({
+    help: 'This director has no keepalived: ipvsadm, ldirectord or another program fills its IPVS table.',
+    section,
+    since: '0.13.0',
+  })
+
+/** The usage error if an address contradicts -4 or -6. Host names pass. */
+export function checkFamily(
+  option: string,
+  hosts: readonly string[],
+  options: CommonValues,
+): string | undefined {
+  const family = chosenFamily(options)
+  const other = hosts.find(each => family !== undefined && (parseAddress(each)?.family ?? family) !== family)
+  return other && `${option}: ${other} is not an IPv${family} address, but -${family} is given`
+}
+
+/** The usage error if CRITICAL would come before WARNING. @param kind `up` for --up-warning; undefined for -w */
+export function checkOrder(
+  warning: Range | undefined,
+  critical: Range | undefined,
+  kind?: string,
+): string | undefined {
+  if (warning === undefined || critical === undefined || warnsFirst(warning, critical)) return undefined
+  return kind === undefined
+    ? '-w must not be looser than -c'
+    : `--${kind}-warning must not be looser than --${kind}-critical`
+}

@@ -1,0 +1,110 @@
+import type { Part } from '#core/part.ts'
+import type { Links, Rule } from '#core/rule.ts'
+
+/** A part that another one needs. */
+export interface Dependency {
+  readonly on: Part
+  /** By default on the same host. `holder`: the director that has the VIP. `anywhere`: the part belongs to no single host. */
+  readonly at?: 'holder' | 'each director' | 'each real server' | 'anywhere'
+  /** `NAT`, `TUN`: only for real servers with this forwarding method. `local`: the holder is known, and serves the VIP itself. */
+  readonly if?: 'no director is MASTER' | 'behind NAT' | 'NAT' | 'TUN' | 'local' | 'holder is unseen'
+  /** A problem there may be the cause, but it need not be. */
+  readonly isUncertain?: true
+}
+
+const at = (place: Dependency['at'], ...parts: readonly Part[]): Dependency[] =>
+  parts.map(on => ({ on, at: place }))
+const here = (...parts: readonly Part[]): Dependency[] => at(undefined, ...parts)
+const perhaps = (all: readonly Dependency[]): Dependency[] =>
+  all.map(each => ({ ...each, isUncertain: true }))
+
+const realServers: readonly Dependency[] = [
+  ...at('each real server', 'program', 'delivery'),
+  { on: 'tunnel', at: 'each real server', if: 'TUN' },
+  { on: 'gateway', at: 'each real server', if: 'NAT' },
+  ...perhaps(at('each real server', 'other')),
+]
+
+const ownProgram: readonly Dependency[] = [
+  { on: 'program', at: 'holder', if: 'local' },
+  { on: 'delivery', at: 'holder', if: 'local' },
+]
+
+/** All directors use the same servers, so a standby is the witness for a holder whose agent is silent. */
+const poolOfWitness: Dependency = { on: 'pool', at: 'each director', if: 'holder is unseen' }
+
+/**
+ * What each part depends on. A part that a check observes directly is not listed as a dependency: its symptom passes the
+ * failure on. So a wrong password explains a failing service only if two directors really answer for its VIP.
+ */
+export const dependencies: Readonly<Partial<Record<Part, readonly Dependency[]>>> = {
+  service: [
+    ...at('anywhere', 'VIP'),
+    ...at('holder', 'answers'),
+    ...realServers,
+    ...ownProgram,
+    ...perhaps(at('holder', 'member')),
+    poolOfWitness,
+  ],
+  content: [
+    ...at('holder', 'choice'),
+    poolOfWitness,
+    ...perhaps([...at('holder', 'instance', 'other'), ...at('each real server', 'program', 'other')]),
+  ],
+  VIP: [
+    ...at('anywhere', 'holder'),
+    ...at('holder', 'arrival'),
+    ...perhaps(at('holder', 'instance', 'other')),
+  ],
+  holder: [
+    { on: 'instance', at: 'each director', if: 'no director is MASTER' },
+    { on: 'other', at: 'each director', if: 'no director is MASTER', isUncertain: true },
+  ],
+  'sole holder': at('anywhere', 'adverts'),
+  roles: [...at('each director', 'instance'), ...at('anywhere', 'sole holder')],
+
+  answers: [
+    ...here('arrival', 'forwarding', 'choice', 'way'),
+    { on: 'NAT', if: 'NAT' },
+    ...at('anywhere', 'VIP'),
+    ...realServers,
+  ],
+  pool: here('health check'),
+  member: here('health check'),
+  'health check': [
+    ...here('way'),
+    ...at('each real server', 'program'),
+    ...perhaps([...here('other'), ...at('each real server', 'other')]),
+  ],
+  way: at('each real server', 'host'),
+  entry: here('table', 'loaded file'),
+  table: here('keepalived'),
+  instance: here('host', 'keepalived', 'interface', 'tracker'),
+
+  program: here('host'),
+  agent: here('reach'),
+  reach: [
+    ...here('host'),
+    { on: 'VIP', at: 'anywhere', if: 'behind NAT' },
+    { on: 'NAT', at: 'holder', if: 'behind NAT' },
+  ],
+}
+
+/** The links of a problem. An unknown rule has none. */
+export function linksOf(rule: Rule | undefined, variant: string | undefined): Links {
+  const { variants = {} } = rule ?? {}
+  const {
+    shows,
+    breaks = shows && [shows],
+    explains,
+  } = (variant !== undefined && Object.hasOwn(variants, variant) ? variants[variant] : rule) ?? {}
+  return { shows, breaks, explains }
+}
+
+/** The rule names this problem as one that it explains. */
+export function isNamed(
+  { explains = [] }: Links,
+  { rule = '', variant }: { rule?: string; variant?: string },
+): boolean {
+  return explains.includes(rule) || explains.includes(`${rule}:${variant}`)
+}

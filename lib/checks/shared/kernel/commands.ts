@@ -1,0 +1,54 @@
+import { quoteWord } from '@lvs/plugin/text'
+import { type Action, type Command, cutting, fix, look } from '#core/action.ts'
+import { familyOf } from '#core/address.ts'
+import { sysctlName } from '#parsers/host/arp-settings.ts'
+import type { Setting } from '../lasting.ts'
+
+export function largerConntrack(limit: number): Setting {
+  return ['net.netfilter.nf_conntrack_max', limit * 2]
+}
+
+export const listConntrack: Action = look('Find out what fills it', 'conntrack -L')
+
+/** Accepts packets whose sender has any route. */
+export function looseRpFilter(link: string): Setting {
+  return [sysctlName(4, link, 'rp_filter'), 2]
+}
+
+/** A real server neither answers ARP for a VIP on lo, nor announces it. */
+export const quietArp: readonly Setting[] = [
+  ['net.ipv4.conf.all.arp_ignore', 1],
+  ['net.ipv4.conf.all.arp_announce', 2],
+]
+
+export function neighbourRemoval(address: string, link: string): string {
+  return `ip neigh del ${address} dev ${quoteWord(link)}`
+}
+
+export function linkRaising(link: string): string {
+  return `ip link set ${quoteWord(link)} up`
+}
+
+/** The kernel removes them when a link goes down, and only some network managers add them again. */
+export const restoreRoutes: Action = fix('Then restore its routes and IPv6 addresses if they are missing')
+
+export function mtuReset(link: string): string {
+  return `ip link set ${quoteWord(link)} mtu 1500`
+}
+
+/** The program for the routes to an address. */
+export function ipFor(address: string): string {
+  return familyOf(address) === 6 ? 'ip -6' : 'ip'
+}
+
+/** SNAT of IPVS needs both: the value 1, and a rule. */
+export const showSnat: string = 'sysctl net.ipv4.vs.conntrack; iptables -t nat -S POSTROUTING'
+
+/** A command that deletes a route, with the warning about its users. */
+export function cuttingRoute(command: string): Command {
+  return cutting(command, 'any service that needs this route')
+}
+
+export function checkCable(command: string): Action {
+  return look('Check the cable and the switch port', command)
+}

@@ -1,0 +1,49 @@
+import type { Deadline } from '@lvs/plugin'
+import type { InterfaceSetting } from '#parsers/host/arp-settings.ts'
+import { readLink } from '#probe/host/link.ts'
+import { readSysctl } from '#probe/host/sysctl.ts'
+import { readShapers } from '#probe/host/traffic-control.ts'
+import { type Outcome, success } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
+import type { SlowLink } from './facts.ts'
+
+/** Finds settings of these interfaces that lose or delay packets. */
+export async function findSlowLinks(
+  names: readonly string[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<readonly SlowLink[]> {
+  const halves = names.map(async name => {
+    const read = (file: string) => readLink(name, file, probes)
+    return (await read('duplex')) === 'half' ? [{ name, halfDuplex: Number(await read('speed')) }] : []
+  })
+  return (await Promise.all([readShapers(names, probes, deadline), ...halves])).flat()
+}
+
+type Reading = Pick<Probes, 'readFile'>
+
+/** The entries of the connection tracking table, and their limit. undefined if the kernel does not track connections. */
+export async function readConntrack(
+  probes: Reading,
+): Promise<Record<'count' | 'max', Outcome<number>> | undefined> {
+  const read = (name: string) => readSysctl(['net', 'netfilter', name], probes)
+  const [count, max] = await Promise.all([read('nf_conntrack_count'), read('nf_conntrack_max')])
+  return !count.ok && count.kind === 'missing' ? undefined : { count, max }
+}
+
+/** `missing` if the interface has no IPv6 at all. */
+export function readDisableIpv6(link: string, probes: Reading): Promise<Outcome<number>> {
+  return readSysctl(['net', 'ipv6', 'conf', link, 'disable_ipv6'], probes)
+}
+
+/** A setting of IPv4 with a value for all interfaces and one for each, such as rp_filter. */
+export async function readSetting(
+  link: string,
+  setting: string,
+  probes: Reading,
+): Promise<Outcome<InterfaceSetting>> {
+  const read = (place: string) => readSysctl(['net', 'ipv4', 'conf', place, setting], probes)
+  const [all, own] = await Promise.all([read('all'), read(link)])
+  if (!all.ok) return all
+  return own.ok ? success({ all: all.value, own: own.value }) : own
+}

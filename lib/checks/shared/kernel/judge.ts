@@ -1,0 +1,78 @@
+import { count, quoteWord } from '@lvs/plugin/text'
+import { presentSeconds } from '#balancers/traffic/traffic.ts'
+import { fix, look } from '#core/action.ts'
+import { describeAge } from '#core/days.ts'
+import { makeReporter } from '#core/finding.ts'
+import type { Finding } from '#findings.ts'
+import type { Shaper } from '#probe/host/traffic-control.ts'
+import { keepNetwork, setSysctls } from '../lasting.ts'
+import { largerConntrack } from './commands.ts'
+import type { Losses, SlowLink } from './facts.ts'
+import { kernelRules } from './rules.ts'
+
+const report = makeReporter(kernelRules)
+
+export function judgeSlowLink(link: SlowLink): Finding[] {
+  const { name } = link
+  const about = { interfaces: [name] }
+  if ('halfDuplex' in link) {
+    // An unknown speed is -1, which older kernels print without its sign.
+    const speed: string = (link.halfDuplex | 0) > 0 ? ` at ${link.halfDuplex} Mbit/s` : ''
+    const text = `${name} has negotiated half duplex${speed}: it loses packets under load`
+    const negotiate = `ethtool -s ${quoteWord(name)} autoneg on`
+    const actions = [keepNetwork(fix('Use autonegotiation on this host and on the switch port', negotiate))]
+    const values = { duplex: 'half', megabits: link.halfDuplex }
+    return [report('slow-link', text, { about, values, actions })]
+  }
+  const harm = describeHarm(link)
+  if (harm === undefined) return []
+  const { kind, loss, delay, rate, removal } = link
+  const values = { qdisc: kind, lossShare: loss, delaySeconds: delay, bytesPerSecond: rate }
+  const actions = [fix('If this test is over, remove it', removal)]
+  return [report('slow-link', `${name} ${harm} (${kind})`, { about, values, actions })]
+}
+
+/** @param others findings of the same run. A table that is still full has its own one */
+export function judgeLosses(
+  { conntrack, links }: Losses = { links: [] },
+  others: readonly Finding[],
+): Finding[] {
+  const isFull: boolean = others.some(({ rule, state }) => rule === 'conntrack-full' && state !== 'OK')
+  return [...(conntrack === undefined || isFull ? [] : [reportDrops(conntrack)]), ...links.map(reportLink)]
+}
+
+function reportDrops({ by, seconds, limit, ago, lasted }: NonNullable<Losses['conntrack']>): Finding {
+  const text: string = `connection tracking was full, and dropped ${count(by, 'connection')} within ${describeAge(seconds)}`
+  return report('conntrack-drops', text, {
+    clients: ago !== undefined && ago < presentSeconds ? 'some fail' : undefined,
+    values: { dropped: by, seconds, limit, lasted },
+    details: [`the table has room for ${limit} connections`],
+    actions: [setSysctls([largerConntrack(limit)])],
+  })
+}
+
+function reportLink({ name, bond, isDown, failures, rise }: Losses['links'][number]): Finding {
+  const text: string =
+    isDown || rise === undefined
+      ? `${bond} works without its link ${name}, which is down`
+      : `${bond} lost its link ${name} ${rise.by === 1 ? 'once' : `${rise.by} times`} within ${describeAge(rise.seconds)}`
+  return report('bond-link-lost', text, {
+    case: failures === 0 ? 'if the link has never been up' : undefined,
+    about: { interfaces: [name] },
+    values: { bond, isDown, times: rise?.by, seconds: rise?.seconds },
+    actions: [look('Check its cable and its switch port', `ip -s -d link show ${quoteWord(name)}`)],
+  })
+}
+
+/** A limit below this, in bytes per second, is not meant for a service: 10 Mbit/s. */
+const slowest = 1_250_000
+/** Seconds. Shorter ones may be meant for a service. */
+const shortestDelay = 0.1
+
+function describeHarm({ delay = 0, loss = 0, rate = slowest }: Shaper): string | undefined {
+  if (loss > 0) return `drops ${Math.round(loss * 1000) / 10} % of its packets on purpose`
+  if (delay >= shortestDelay) return `delays its packets by ${Math.round(delay * 1000)} ms on purpose`
+  return rate < slowest
+    ? `sends at most ${(rate * 8) / 1000} kbit/s, because somebody has set a limit`
+    : undefined
+}

@@ -1,0 +1,49 @@
+/** The kernel counts since the start of the host, so only a comparison with an earlier run shows a present fault. */
+
+import type { Deadline } from '@lvs/plugin'
+import type { BondedLink } from '#parsers/host/interface.ts'
+import { findRises } from '#probe/host/counter-memory.ts'
+import { readKernelCounters } from '#probe/host/kernel-counters.ts'
+import type { Outcome } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
+import type { Losses } from './facts.ts'
+
+/** The kernel also counts rare races of TCP as drops. */
+const fewestDrops = 5
+
+/**
+ * undefined if nothing was lost.
+ * @param limit nf_conntrack_max; undefined if the kernel does not track connections
+ */
+export async function findLosses(
+  bonded: readonly BondedLink[] | undefined = [],
+  limit: Outcome<number> | undefined,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Losses | undefined> {
+  const keyOf = ({ bond, name }: BondedLink): string => `${bond} ${name}`
+  const most: number = limit?.ok ? limit.value : 0
+  // A new limit begins a new count, so the alarm ends with its fix.
+  const ofTable = `conntrack ${most}`
+  if (most === 0 && bonded.length === 0) return undefined
+  const read = async (): Promise<Map<string, number>> => {
+    const counters = new Map(bonded.map(each => [keyOf(each), each.failures]))
+    const drops: number | undefined = most > 0 ? await countDrops(probes) : undefined
+    return drops === undefined ? counters : counters.set(ofTable, drops)
+  }
+  const rises = await findRises(read, probes, deadline)
+  const dropped = rises.get(ofTable)
+  const conntrack =
+    dropped !== undefined && dropped.by >= fewestDrops ? { ...dropped, limit: most } : undefined
+  const links = bonded
+    .map(each => ({ ...each, rise: rises.get(keyOf(each)) }))
+    .filter(each => each.isDown || each.rise)
+  return conntrack === undefined && links.length === 0 ? undefined : { conntrack, links }
+}
+
+/** A full table drops the packet, or an older entry. Two packets that race for one entry count as `drop` and `insert_failed`. */
+async function countDrops(probes: Probes): Promise<number | undefined> {
+  const all = await readKernelCounters(['stat/nf_conntrack'], probes)
+  if (all.size === 0) return undefined
+  return (all.get('drop') ?? 0) + (all.get('early_drop') ?? 0) - (all.get('insert_failed') ?? 0)
+}

@@ -1,0 +1,36 @@
+import type { Rules } from '#core/rule.ts'
+
+/** What the kernel of a director or of a real server may do wrong. The table of each check adds the links. */
+export const kernelRules = {
+  'slow-link': {
+    state: 'WARNING',
+    basis: 'inferred',
+    clients: 'slow',
+    blames: ['link'],
+    when: 'an interface of the service has half duplex, or somebody has limited it with tc',
+    reads: ['ip address', 'link speed'],
+  },
+  'conntrack-full': {
+    state: 'range',
+    basis: 'inferred',
+    when: 'the connection tracking table of the kernel is nearly full',
+    reads: ['sysctls'],
+  },
+  'conntrack-drops': {
+    state: 'WARNING',
+    basis: 'observed',
+    explains: ['log-errors:conntrack-full'],
+    traits: ['of traffic'],
+    when: 'the connection tracking table has dropped connections between two runs, within the last 15 minutes',
+    reads: ['sysctls', 'counters'],
+  },
+  'bond-link-lost': {
+    state: 'WARNING',
+    basis: 'risk',
+    cases: { 'if the link has never been up': 'advice' },
+    breaks: [],
+    when: 'a link of a bond is down, or has gone down between two runs, within the last 15 minutes',
+    silence: 'The bond stays up with its other link, so keepalived notices nothing.',
+    reads: ['ip address'],
+  },
+} as const satisfies Rules

@@ -1,0 +1,94 @@
+/** Fixes that the next boot undoes, each with the step that makes it last. */
+
+import { quoteWord } from '@lvs/plugin/text'
+import { type Action, fix, look, runCommand, untilReboot } from '#core/action.ts'
+import type { Unstarted } from '#probe/host/systemd.ts'
+
+/** A name for sysctl, and its value. */
+export type Setting = readonly [name: string, value: string | number]
+
+export function commandToSet(settings: readonly Setting[]): string {
+  const words = settings.map(([name, value]) => `${quoteWord(name)}=${quoteWord(String(value))}`)
+  return `sysctl -w ${words.join(' ')}`
+}
+
+export function setSysctls(settings: readonly Setting[], text?: string): Action {
+  const command: string = commandToSet(settings)
+  return keepSysctls(text === undefined ? runCommand(command) : fix(text, command), settings)
+}
+
+export function keepSysctls(action: Action, settings: readonly Setting[]): Action {
+  if (settings.length === 0) return action
+  return untilReboot(action, fix('Write it into /etc/sysctl.d for the next boot', writeSettings(settings)))
+}
+
+export function keepModules(action: Action, names: readonly string[]): Action {
+  return untilReboot(action, fix('Write it into /etc/modules-load.d for the next boot', writeModules(names)))
+}
+
+/** For addresses, routes and links. Each host has them in other files. */
+export function keepNetwork(action: Action): Action {
+  return untilReboot(action, look('Check the network settings too, because the next boot may undo this'))
+}
+
+/** For the VIPs of a real server. */
+export function keepVips(action: Action): Action {
+  return untilReboot(
+    action,
+    look('Check that a script or the network settings add each VIP at the next boot'),
+  )
+}
+
+export function keepFilterRule(action: Action): Action {
+  return untilReboot(action, fix('Change the saved rules too, because a reload or the next boot undoes this'))
+}
+
+/** Four times a tiny limit would be reached again at once. */
+export function raiseFileLimit(pid: number | string, limit: number): string {
+  const raised: number = Math.max(4 * limit, 4096)
+  return `prlimit --pid ${pid} --nofile=${raised}:${raised}`
+}
+
+/** At a boot, these settings only exist if their module is loaded first. */
+const moduleSettings = { ip_vs: 'net.ipv4.vs.', nf_conntrack: 'net.netfilter.nf_conntrack_' } as const
+
+export function writeSettings(settings: readonly Setting[]): string {
+  // These names sort after 99-sysctl.conf, so their lines win.
+  const files = settings.map(
+    ([name, value]): File => [`/etc/sysctl.d/99-zz-${toFileName(name)}.conf`, `${name} = ${value}`],
+  )
+  const modules = Object.entries(moduleSettings).filter(([, start]) =>
+    settings.some(([name]) => name.startsWith(start)),
+  )
+  return writeFiles(...files, ...modules.map(([name]) => listModule(name)))
+}
+
+export function writeModules(names: readonly string[]): string {
+  return writeFiles(...names.map(listModule))
+}
+
+function listModule(name: string): File {
+  return [`/etc/modules-load.d/${toFileName(name)}.conf`, name]
+}
+
+export type File = readonly [path: string, ...lines: string[]]
+
+export function writeFiles(...files: readonly File[]): string {
+  const commands: string[] = files.map(([path, ...lines]) => {
+    // The echo of some shells reads options and backslashes.
+    const isPlain: boolean = lines.length === 1 && !/^-|\\/.test(lines.join())
+    return `${isPlain ? 'echo' : "printf '%s\\n'"} ${lines.map(quoteWord).join(' ')} > ${quoteWord(path)}`
+  })
+  return commands.join(' && ')
+}
+
+export function toFileName(name: string): string {
+  return name.replace(/[^\w.-]/g, '-')
+}
+
+/** The command that starts a unit, now and at each boot. */
+export function commandToStart(unit: string, unstarted: Unstarted | undefined): string {
+  const name: string = quoteWord(unit)
+  if (unstarted === undefined) return `systemctl start ${name}`
+  return `${unstarted === 'masked' ? `systemctl unmask ${name} && ` : ''}systemctl enable --now ${name}`
+}

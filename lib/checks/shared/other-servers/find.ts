@@ -1,0 +1,110 @@
+/** ipvsadm, a notify script or ldirectord may fill the IPVS table too. These virtual servers are not in keepalived.conf. */
+
+import type { Deadline } from '@lvs/plugin'
+import { formatService } from '#core/service.ts'
+import { compare } from '#ipvs-drift/compare/compare.ts'
+import type { TableService } from '#parsers/ipvs/table.ts'
+import { toModel, toVirtualServer } from '#parsers/ipvs/virtual-servers.ts'
+import type { Model, VirtualServer } from '#parsers/keepalived/model.ts'
+import { noteGap } from '#probe/gaps.ts'
+import { readProcTable } from '#probe/host/ipvs.ts'
+import { findOtherOwner, hasKubernetes } from '#probe/host/ipvs-owners.ts'
+import { explainIncomplete, readBootRules } from '#probe/host/ipvs-rules.ts'
+import { findKeepalived } from '#probe/host/keepalived.ts'
+import type { Keepalived } from '#probe/host/keepalived-process.ts'
+import type { Probes } from '#probe/probes.ts'
+import { findOtherKeepalived } from './other-keepalived.ts'
+
+export const kernelTable: string = '/proc/net/ip_vs'
+
+/** A director as far as it is known. Without keepalived, its model is empty. */
+export interface DirectorSetup {
+  readonly model: Model
+  readonly running: Keepalived | undefined
+}
+
+export const noKeepalived: DirectorSetup = { model: toModel([]), running: undefined }
+
+/** `--no-keepalived` has no effect while keepalived runs. */
+export async function lacksKeepalived(isDeclared: boolean, probes: Probes): Promise<boolean> {
+  if (!isDeclared) return false
+  const reading = await findKeepalived({}, probes)
+  if (!reading.ok) noteGap('whether keepalived runs', reading, probes)
+  return !reading.ok || reading.value.running === undefined
+}
+
+/** keepalived has no virtual server: neither in its file, nor from an earlier load, nor behind a mistake. */
+export function leavesTableToOthers({ model, running }: DirectorSetup): boolean {
+  const hasCheckers: boolean = running?.children.some(({ role }) => role === 'checkers') === true
+  return model.virtualServers.length === 0 && !hasCheckers && sharesTable({ model, running })
+}
+
+/** The table in the network namespace of the check is that of this director. */
+export function sharesTable({ model: { global, mayHideInstances }, running }: DirectorSetup): boolean {
+  const namespace: string | undefined = global.netNamespace ?? global.ipvsNamespace
+  return namespace === undefined && running?.network !== 'other' && !mayHideInstances
+}
+
+export interface OtherServers {
+  /** Those of the rules file that the boot loads. */
+  readonly declared: readonly VirtualServer[]
+  /** The entries of the table that no file declares. */
+  readonly entries: readonly TableService[]
+}
+
+/** undefined if the table is unknown. check_ipvs_drift reports that. */
+export async function findOtherServers(
+  director: DirectorSetup,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<OtherServers | undefined> {
+  const found = sharesTable(director) ? await readProcTable(undefined, probes) : undefined
+  if (!found?.ok) return undefined
+  const services: TableService[] = found.value === 'no-module' ? [] : [...found.value.table.services.values()]
+  const rules = leavesTableToOthers(director) ? await readBootRules(services, probes, deadline) : undefined
+  const unread = rules?.ok ? explainIncomplete(rules.value) : rules
+  if (unread !== undefined) noteGap('the rules file of IPVS', unread, probes)
+  const declared: readonly VirtualServer[] = rules?.ok ? rules.value.virtualServers : []
+  const { global, virtualServers } = director.model
+  const configured = { global, virtualServers: [...virtualServers, ...declared] }
+  const { strays } = compare(configured, { source: 'proc', services })
+  return { declared, entries: await selectUnowned(strays, director, probes, deadline) }
+}
+
+/** The virtual servers of a director whose keepalived has none. A rules file comes before the table. */
+export async function listOtherServers(
+  director: DirectorSetup,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<VirtualServer[]> {
+  const found = leavesTableToOthers(director) ? await findOtherServers(director, probes, deadline) : undefined
+  const { declared = [], entries = [] } = found ?? {}
+  return [...declared, ...entries.map(each => toVirtualServer(each, 'table', kernelTable))]
+}
+
+/** The configuration that a director without keepalived has in effect. */
+export async function readWithoutKeepalived(probes: Probes, deadline: Deadline): Promise<Model> {
+  return toModel(await listOtherServers(noKeepalived, probes, deadline))
+}
+
+/** Removes the entries of Kubernetes, and of another keepalived. Docker keeps its entries in network namespaces of its own. */
+export async function selectUnowned(
+  entries: readonly TableService[],
+  { model, running }: DirectorSetup,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<TableService[]> {
+  if (entries.length === 0) return []
+  const isNode: boolean = await hasKubernetes(probes)
+  const program = isNode ? await findOtherOwner(entries, probes, deadline) : undefined
+  if (isNode && program === undefined) return []
+  const keepalived = await findOtherKeepalived(entries, running?.parent.pid, probes, deadline)
+  const owned = new Set([...(program?.services ?? []), ...(keepalived?.services ?? [])])
+  // kube-proxy leaves entries behind while their connections end.
+  const vips = new Set(model.instances.flatMap(each => each.vips.map(({ address }) => address)))
+  return entries.filter(
+    ({ service }) =>
+      !owned.has(formatService(service)) &&
+      (!isNode || (service.kind === 'address' && vips.has(service.address))),
+  )
+}

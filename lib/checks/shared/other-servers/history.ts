@@ -1,0 +1,119 @@
+/**
+ * ldirectord and scripts remove a failed real server from the table, and no file shows that it belongs there. So a director
+ * remembers the entries that it has seen, and whether clients have used them.
+ */
+
+import { isOfLoopback } from '#core/address.ts'
+import { formatEndpoint } from '#core/endpoint.ts'
+import { formatService } from '#core/service.ts'
+import { parseTable } from '#parsers/ipvs/parse-table.ts'
+import type { TableServer, TableService } from '#parsers/ipvs/table.ts'
+import { openStored, type StoredFile } from '#probe/files/stored-file.ts'
+import type { Probes } from '#probe/probes.ts'
+import { nameTarget, putServer } from '../ipvs-commands.ts'
+import { selectUnused } from './use.ts'
+
+/** An entry with all real servers that it has had. */
+export interface KnownEntry extends TableService {
+  /** When a run has last seen it, in milliseconds since the epoch. */
+  readonly seen: number
+  readonly isUsed: boolean
+  readonly servers: readonly KnownServer[]
+}
+
+export interface KnownServer extends TableServer {
+  readonly seen: number
+}
+
+/** A run does not write the file only to renew times that are younger. */
+const exactMs: number = 300_000
+const maxLines: number = 20_000
+
+/**
+ * Each line of the file has the time, `used` or `-`, and a rule of ipvsadm. Each user has its own file, so a run by hand
+ * never replaces what the agent knows.
+ */
+async function loadEntries(file: StoredFile<string>): Promise<KnownEntry[]> {
+  const text: string | undefined = await file.load()
+  if (text === undefined) return []
+  const lines = [...text.matchAll(/^(\d{1,15}) (used|-) ipvsadm (.*\n)/gm)].slice(0, maxLines)
+  const { table } = parseTable(lines.map(([, , , rule]) => rule).join(''), 'save')
+  if (table === undefined || lines.map(([line]) => line).join('') !== text) {
+    await file.discard()
+    return []
+  }
+  const notes = lines.values().map(([, time, use]) => ({ seen: Number(time), isUsed: use === 'used' }))
+  const takeNote = () => notes.next().value ?? { seen: 0, isUsed: false }
+  return [...table.services.values()].map(entry => ({
+    ...entry,
+    ...takeNote(),
+    servers: entry.servers.map(server => ({ ...server, seen: takeNote().seen })),
+  }))
+}
+
+interface Following {
+  readonly now: number
+  /** Removes the earlier entries that a file declares today. */
+  readonly select?: (earlier: readonly KnownEntry[]) => readonly KnownEntry[]
+  /** With false, only the entries that earlier runs have seen count. */
+  readonly learns?: boolean
+}
+
+/** Joins the entries of the table with the earlier ones, and stores all for the next run. */
+export async function followEntries(
+  entries: readonly TableService[],
+  { now, select = all => all, learns = true }: Following,
+  probes: Probes,
+): Promise<KnownEntry[]> {
+  const file: StoredFile<string> = openStored('ipvsEntries', '', probes)
+  const earlier: KnownEntry[] = await loadEntries(file)
+  const isFresh = ({ seen }: { readonly seen: number }): boolean => file.isFresh(seen, now)
+  const known = new Map(select(earlier.filter(isFresh)).map(each => [keyOf(each), each]))
+  const present: TableService[] = entries.filter(each => learns || known.has(keyOf(each)))
+  const doubtful: TableService[] = present.filter(each => !known.get(keyOf(each))?.isUsed)
+  const unused: ReadonlySet<TableService> = await selectUnused(doubtful, probes)
+  for (const entry of present) {
+    const names = new Set(entry.servers.map(nameOf))
+    // A fallback server on the loopback leaves when the real servers return.
+    const gone = (known.get(keyOf(entry))?.servers ?? []).filter(
+      each => isFresh(each) && !names.has(nameOf(each)) && !isOfLoopback(each.address),
+    )
+    // The kernel changes its order whenever a real server returns.
+    const servers: KnownServer[] = [...entry.servers.map(each => ({ ...each, seen: now })), ...gone].toSorted(
+      (one, other) => nameOf(one).length - nameOf(other).length || (nameOf(one) < nameOf(other) ? -1 : 1),
+    )
+    known.set(keyOf(entry), { ...entry, seen: now, isUsed: !unused.has(entry), servers })
+  }
+  const all: KnownEntry[] = [...known.values()].toSorted((one, other) => (keyOf(one) < keyOf(other) ? -1 : 1))
+  const text: string = writeEntries(all)
+  if (text !== writeEntries(earlier)) await file.save(text)
+  return all
+}
+
+function keyOf({ service }: TableService): string {
+  return formatService(service)
+}
+
+function nameOf({ address, port }: TableServer): string {
+  return formatEndpoint(address, port)
+}
+
+/** The weight of a real server that has left does not matter. */
+function writeRules({ service, scheduler, persistence, servers }: KnownEntry): string[] {
+  const writeServer = (server: KnownServer): string => {
+    const method = server.forward === 'Local' ? 'DR' : server.forward
+    return putServer('-a', service, nameOf(server), { method, weight: 0, upper: 0, lower: 0 })
+  }
+  return [
+    `ipvsadm -A ${nameTarget(service)} -s ${scheduler}${persistence ? ' -p' : ''}`,
+    ...servers.map(writeServer),
+  ]
+}
+
+function writeEntries(entries: readonly KnownEntry[]): string {
+  const lines: string[] = entries.flatMap(entry => {
+    const times: number[] = [entry, ...entry.servers].map(({ seen }) => seen - (seen % exactMs))
+    return writeRules(entry).map((rule, at) => `${times[at]} ${entry.isUsed ? 'used' : '-'} ${rule}\n`)
+  })
+  return lines.slice(0, maxLines).join('')
+}

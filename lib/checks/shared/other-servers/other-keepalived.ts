@@ -1,0 +1,36 @@
+import type { Deadline } from '@lvs/plugin'
+import { formatService } from '#core/service.ts'
+import type { TableService } from '#parsers/ipvs/table.ts'
+import { servicesOf } from '#parsers/keepalived/services.ts'
+import { noteGap } from '#probe/gaps.ts'
+import type { OtherOwner } from '#probe/host/ipvs-owners.ts'
+import { readFamily } from '#probe/host/keepalived-family.ts'
+import { describeKeepalived } from '#probe/host/keepalived-process.ts'
+import { findOthers, readOtherModel } from '#probe/host/second-keepalived.ts'
+import type { Probes } from '#probe/probes.ts'
+
+/** One range of addresses can stand for millions of services. */
+const serviceLimit = 100_000
+
+/**
+ * All keepaliveds of a network namespace share its table. Finds the virtual servers that the others have configured.
+ * @param pid a process of the keepalived that the check judges; undefined if it has ended
+ */
+export async function findOtherKeepalived(
+  strays: readonly TableService[],
+  pid: number | undefined,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<OtherOwner | undefined> {
+  const family = pid === undefined ? undefined : await readFamily(pid, probes)
+  const others = await findOthers(family && (await describeKeepalived(family, '/proc', probes)), probes)
+  const configured = new Set<string>()
+  for (const other of others.filter(each => each.arguments.only !== 'vrrp')) {
+    const model = await readOtherModel(other, probes, deadline)
+    if (model?.ok === false) noteGap('the virtual servers of another keepalived', model, probes)
+    const services = (model?.ok ? model.value.virtualServers : []).values().flatMap(servicesOf)
+    for (const service of services.take(serviceLimit)) configured.add(formatService(service))
+  }
+  const services = strays.map(({ service }) => formatService(service)).filter(key => configured.has(key))
+  return services.length === 0 ? undefined : { program: 'another keepalived', services }
+}

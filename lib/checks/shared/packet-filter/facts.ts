@@ -1,0 +1,35 @@
+import { type Action, fix } from '#core/action.ts'
+import type { FirewallReading } from '#probe/host/firewall-reading.ts'
+import { type Failure, failure, type Outcome, valueIfOk } from '#probe/outcome.ts'
+
+export type FirewallFacts = Outcome<FirewallReading> | 'not asked'
+
+/**
+ * What every user can find out about rules of one kind that the check has not read. `likely`: the kernel has such a rule.
+ * `possible`: nothing shows that it has none.
+ */
+export type UnreadRules = 'likely' | 'possible'
+
+/** undefined if the check has not read the packet filter. */
+export function readingOf(firewall: FirewallFacts | undefined): FirewallReading | undefined {
+  return firewall === 'not asked' ? undefined : valueIfOk(firewall)
+}
+
+export function isFullyRead(firewall: FirewallFacts): boolean {
+  return firewall !== 'not asked' && firewall.ok && firewall.value.gap === undefined
+}
+
+const useFirewall: Action = fix('Use --firewall, so that the check reads the rules with sudo')
+
+export const notAsked: Failure = failure('denied', 'only root may read the packet filter', [useFirewall])
+
+/** Why the check does not know all rules. */
+export function explainUnread(firewall: FirewallFacts): Failure {
+  const problem = firewall === 'not asked' ? undefined : firewall.ok ? firewall.value.gap : firewall
+  return problem ?? notAsked
+}
+
+/** The first step if a rule that the check has not read may decide. */
+export function hintToRead(firewall: FirewallFacts): Action {
+  return explainUnread(firewall).hint?.[0] ?? useFirewall
+}

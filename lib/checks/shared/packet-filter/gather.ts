@@ -1,0 +1,76 @@
+import type { Deadline } from '@lvs/plugin'
+import { formatCount } from '@lvs/plugin/text'
+import { fix } from '#core/action.ts'
+import { limits } from '#core/limits.ts'
+import { type Noting, noteGap } from '#probe/gaps.ts'
+import type { FirewallReading } from '#probe/host/firewall-reading.ts'
+import { failure } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
+import { type FirewallFacts, notAsked } from './facts.ts'
+import { isTooLong, type Journey, listPackets } from './packet-to-follow.ts'
+
+/** The packets of so many clients are followed one by one. More clients are not behind a few proxies. */
+export const fewClients = 10
+
+/** Without the right to ask, sudo would log a complaint at every run. */
+export async function mayReadPacketFilter(isWanted: boolean, probes: Probes): Promise<boolean> {
+  if (isWanted || (await (await import('#probe/host/firewall.ts')).mayAdminister(probes))) return true
+  // If its door fails, the way out is to repair that.
+  const isLost: boolean = probes.whyNoDoor !== undefined && probes.whyNoDoor.kind !== 'denied'
+  noteGap('the packet filter', isLost ? { ...notAsked, hint: [] } : notAsked, probes)
+  return false
+}
+
+/** @param usesIpv6 whether the check may follow a packet of IPv6 */
+export async function readPacketFilter(
+  isWanted: boolean,
+  usesIpv6: boolean,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<FirewallFacts> {
+  const { readFirewall } = await import('#probe/host/firewall.ts')
+  const firewall = await readFirewall(probes, deadline, usesIpv6)
+  probes.noteFirewall?.(firewall)
+  const problem = firewall.ok ? firewall.value.gap : firewall
+  // With --firewall, a rule reports it.
+  if (problem !== undefined && !isWanted)
+    noteGap(`${firewall.ok ? 'a part of ' : ''}the packet filter`, problem, probes)
+  return firewall
+}
+
+export async function gatherPacketFilter(
+  isWanted: boolean,
+  probes: Probes,
+  deadline: Deadline,
+  usesIpv6 = true,
+): Promise<FirewallFacts> {
+  return (await mayReadPacketFilter(isWanted, probes))
+    ? readPacketFilter(isWanted, usesIpv6, probes, deadline)
+    : 'not asked'
+}
+
+/** Only the rules that may matter for these packets: a packet filter may have thousands. */
+export async function trimPacketFilter(
+  reading: FirewallReading,
+  journeys: readonly Journey[],
+  probes: Noting,
+): Promise<FirewallReading> {
+  const { trimRuleset } = await import('#parsers/firewall/trim.ts')
+  const ruleset = trimRuleset(reading.ruleset, listPackets(journeys))
+  if (isTooLong(ruleset, journeys)) {
+    const text = `a packet meets more than the limit of ${formatCount(limits.metRules)} rules`
+    const hint = [fix('Replace long lists of rules with sets')]
+    noteGap('a part of the packet filter', failure('malformed', text, hint), probes)
+  }
+  return addDoubt({ ...reading, ruleset }, journeys, probes)
+}
+
+/** A rule that the check does not understand must not end as a plain OK. */
+export async function addDoubt(
+  reading: FirewallReading,
+  journeys: readonly Journey[],
+  probes: Noting,
+): Promise<FirewallReading> {
+  const doubt = (await import('./doubts.ts')).noteDoubt(reading.ruleset, journeys, probes)
+  return doubt === undefined ? reading : { ...reading, doubt }
+}

@@ -1,0 +1,128 @@
+import { type CommonValues, spellAction } from '@lvs/plugin'
+import { makeReporter } from '#core/finding.ts'
+import type { Finding } from '#findings.ts'
+import { follow } from '#parsers/firewall/follow.ts'
+import { matchAll, trace } from '#parsers/firewall/match.ts'
+import type { Packet } from '#parsers/firewall/packet.ts'
+import type { Condition, Ruleset } from '#parsers/firewall/ruleset.ts'
+import type { Failure } from '#probe/outcome.ts'
+import { findBlockades, type Journey } from './packet-to-follow.ts'
+import { packetFilterRules } from './rules.ts'
+import { hintToPass, hintToRaise, nameChain, nameRule } from './words.ts'
+
+const report = makeReporter(packetFilterRules)
+
+/** Something that ordinary clients do, and that a rule may punish. */
+interface ClientHabit {
+  readonly limit: 'rate' | 'connections' | 'bytes' | 'chance' | 'length'
+  readonly isMetBy: (condition: Condition) => boolean
+  readonly concerns: (packet: Packet) => boolean
+  readonly change: Partial<Packet>
+  /** What the packet filter does. */
+  readonly describe: (services: string, names: { readonly chain: string; readonly rule: string }) => string
+}
+
+/** Any service has more clients than that. */
+const fewPerSecond = 1
+/** A browser opens six connections at once. */
+const connections = { own: 6, all: 30 }
+
+/** 1 Mbit/s. */
+const bytes = 125_000
+
+const isFirst = ({ flags = ['syn'], port }: Packet) => flags.join() === 'syn' && port !== undefined
+/** For SSH or mail, a few connections of each client are enough. */
+const mayBeWeb = ({ port = 0 }: Packet) => port === 80 || port === 443 || (port >= 8000 && port < 9000)
+
+const habits: readonly ClientHabit[] = [
+  {
+    limit: 'rate',
+    isMetBy: each => each.on === 'limit' && each.perSecond <= fewPerSecond,
+    concerns: isFirst,
+    change: { rate: fewPerSecond },
+    describe: (services, { chain }) =>
+      `lets in hardly any new connection to ${services}, because a rule of ${chain} has a low limit`,
+  },
+  {
+    limit: 'connections',
+    isMetBy: each => each.on === 'connections' && each.above < connections[each.isShared ? 'all' : 'own'],
+    concerns: packet => isFirst(packet) && mayBeWeb(packet),
+    change: { connections },
+    describe: (services, { rule }) =>
+      `limits connections to ${services} to fewer than browsers need (${rule})`,
+  },
+  {
+    limit: 'bytes',
+    isMetBy: each => each.on === 'bytes' && each.perSecond < bytes,
+    concerns: ({ protocol }) => protocol === 'tcp',
+    change: { bytes },
+    describe: (services, { rule }) => `limits the traffic of ${services} to less than 1 Mbit/s (${rule})`,
+  },
+  {
+    limit: 'chance',
+    isMetBy: ({ on }) => on === 'chance',
+    concerns: () => true,
+    change: { isUnlucky: true },
+    describe: (services, { rule }) => `drops some of the packets for ${services} by chance (${rule})`,
+  },
+  {
+    limit: 'length',
+    isMetBy: ({ on }) => on === 'length',
+    concerns: ({ flags }) => flags?.join() === 'ack',
+    change: { length: 1500 },
+    describe: (services, { rule }) => `drops large packets for ${services} (${rule})`,
+  },
+]
+
+/**
+ * Rules that let some packets of ordinary clients pass, but not all.
+ * @param factsOf what these packets belong to, and whether clients use this host
+ */
+export function judgeLimits<J extends Journey>(
+  ruleset: Ruleset,
+  journeys: readonly J[],
+  nameServices: (journeys: readonly J[]) => string,
+  factsOf: (journeys: readonly J[]) => Pick<Finding, 'about' | 'clients'>,
+): Finding[] {
+  return habits.flatMap(({ limit: kind, isMetBy, concerns, change, describe }) => {
+    const limits = ruleset.flatMap(chain =>
+      chain.rules.filter(({ conditions }) => conditions.some(isMetBy)).map(rule => ({ chain, rule })),
+    )
+    if (limits.length === 0) return []
+    const changed = journeys
+      .filter(({ hooks, packet }) => concerns(packet) && follow(ruleset, hooks, packet) === undefined)
+      .map((journey, at) => ({ at, journey, hooks: journey.hooks, packet: { ...journey.packet, ...change } }))
+    return findBlockades(ruleset, changed, ({ at }) => `${at}`).flatMap(({ stop, journeys: stopped }) => {
+      const { packet } = stopped[0].journey
+      // A limit may also accept packets: then a later rule drops the rest.
+      const limit =
+        limits.find(({ rule }) => rule === stop.rule) ??
+        limits.find(({ rule }) => matchAll(rule.conditions, trace(packet)) !== 'no')
+      if (limit === undefined || stop.how !== 'dropped') return []
+      const cause = { ...stop, ...limit, isMissing: false }
+      const limited = stopped.map(({ journey }) => journey)
+      const services = nameServices(limited)
+      const text = `the packet filter ${describe(services, { chain: nameChain(cause), rule: nameRule(cause) })}`
+      const { about, clients = kind === 'bytes' ? 'slow' : undefined } = factsOf(limited)
+      return report('firewall-limit', text, {
+        about,
+        clients,
+        values: { limit: kind, filterRule: nameRule(cause) },
+        actions: change.isUnlucky ? hintToPass(cause, [packet]) : hintToRaise(limit),
+      })
+    })
+  })
+}
+
+/** The generated calls excuse this rule. Then it must not take the first line from the result, but it still shows the way out. */
+export function reportUnreadable(
+  { text, hint = [] }: Failure,
+  { state }: Pick<CommonValues, 'state'>,
+): Finding {
+  if (state.findLast(({ rule }) => rule === 'firewall-unreadable')?.state !== 'OK')
+    return report('firewall-unreadable', `the packet filter rules are unknown: ${text}`, { actions: hint })
+  const actions = hint.slice(0, 1)
+  const sentences = [`the packet filter was not checked: ${text}`, ...actions.map(spellAction)]
+  const finding = report('firewall-unreadable', sentences.join('. '), { actions })
+  return { ...finding, state: 'OK', clients: 'nothing yet' }
+}

@@ -1,0 +1,112 @@
+/** A program that has written a rule writes it again. So the fix goes to this program. */
+
+import { quoteWord, splitWords } from '@lvs/plugin/text'
+import { type Action, daemon, fix, look, orElse, runAfter, untilReboot } from '#core/action.ts'
+import type { FilterPosition } from '#parsers/firewall/follow.ts'
+import type { Packet } from '#parsers/firewall/packet.ts'
+import type { Chain } from '#parsers/firewall/ruleset.ts'
+
+type Owner = 'keepalived' | 'fail2ban' | 'ufw' | 'firewalld' | 'Docker' | 'Kubernetes'
+
+/** The names of their tables, chains and sets. Users write the rules of DOCKER-USER themselves. */
+const signs: Readonly<Record<Owner, RegExp>> = {
+  keepalived: /^nft \w+ keepalived |--match-set keepalived/,
+  fail2ban: / f2b-/,
+  ufw: /^\S+ \S+ ufw6?-/,
+  firewalld: /^nft \w+ firewalld |^\S+ \S+ (?:[A-Z]+_direct|IN_\S+_deny) /,
+  Docker: /^\S+ \S+ DOCKER /,
+  Kubernetes: /^\S+ \S+ KUBE-|^nft \w+ kube-proxy /,
+}
+
+export function findOwner({ chain, rule }: FilterPosition): Owner | undefined {
+  const line: string = `${chain.table} ${chain.name} ${rule.text}`
+  return (Object.keys(signs) as Owner[]).find(each => signs[each].test(line))
+}
+
+/** How to remove a rule through its owner. undefined if no program owns it. */
+export function adviseOwner(position: FilterPosition, packet: Packet): Action[] | undefined {
+  switch (findOwner(position)) {
+    case 'keepalived':
+      // A reload may keep the rule.
+      return [
+        runAfter(
+          'Remove vrrp_strict, strict_mode or no_accept from keepalived.conf, and each authentication block that strict mode disables, then',
+          daemon.restart,
+        ),
+      ]
+    case 'fail2ban':
+      return [adviseUnban(position, packet)]
+    case 'ufw':
+      return adviseUfw(position)
+    case 'firewalld':
+      return adviseFirewalld(position)
+    case 'Docker': {
+      const filter: string = packet.port === undefined ? '' : ` --filter publish=${packet.port}`
+      return [
+        look('Find the container with this port, then start it or remove its port', `docker ps -a${filter}`),
+      ]
+    }
+    case 'Kubernetes':
+      return [
+        look('Find the service of Kubernetes with this address, and correct it', 'kubectl get services -A'),
+      ]
+    default:
+      return undefined
+  }
+}
+
+function adviseUnban({ rule }: FilterPosition, { source }: Packet): Action {
+  const [banned] = rule.conditions.flatMap(each => (each.on === 'source' && !each.not ? [each.values] : []))
+  const address = banned?.length === 1 ? banned[0]?.replace(/\/(?:32|128)$/, '') : source
+  const unban: Action =
+    address === undefined
+      ? look('Find the ban, and end it with fail2ban-client unban', 'fail2ban-client banned')
+      : fix('End the ban', `fail2ban-client unban ${quoteWord(address)}`)
+  return untilReboot(unban, fix(`Add ${address ?? 'the address'} to ignoreip in /etc/fail2ban/jail.local`))
+}
+
+/** The options of iptables that the command ufw writes for a plain rule. */
+const ufwOptions: readonly string[] = '-s -d -i -o -p -m --dport --dports -j --reject-with'.split(' ')
+
+function adviseUfw({ chain, rule }: FilterPosition): Action[] {
+  const [, version, part = '', direction] = /^ufw(6?)-(before|after|user)-(\w+)/.exec(chain.name) ?? []
+  if (part === 'before' || part === 'after')
+    return [runAfter(`Remove the rule from /etc/ufw/${part}${version}.rules, then`, 'ufw reload')]
+  const words: string[] = splitWords(rule.text)
+  const read = (option: string, lead: string): string[] =>
+    words.includes(option) ? [lead, quoteWord(words[words.indexOf(option) + 1])] : []
+  const isPlain: boolean =
+    (direction === 'input' || direction === 'output') &&
+    words.every((word, at) => at % 2 === 1 || ufwOptions.includes(word))
+  const byNumber: Action = look('Find the rule, and remove it with ufw delete', 'ufw status numbered')
+  if (!isPlain) return [byNumber]
+  const remove = (protocol: readonly string[]): string =>
+    [
+      ...['ufw delete', words.includes('REJECT') ? 'reject' : 'deny', direction === 'input' ? 'in' : 'out'],
+      ...[...read('-i', 'on'), ...read('-o', 'on'), ...protocol],
+      ...[...read('-s', 'from'), ...(words.includes('-d') ? read('-d', 'to') : ['to any'])],
+      ...[...read('--dport', 'port'), ...read('--dports', 'port')],
+    ].join(' ')
+  // `ufw deny 80` and `ufw deny 80/tcp` write the same rule for TCP.
+  const mayBeBoth: boolean = /--dport \d+ /.test(rule.text)
+  const commands: string[] = [remove(read('-p', 'proto')), ...(mayBeBoth ? [remove([])] : [])]
+  return [fix('Remove the rule', commands.join('; ')), orElse(byNumber)]
+}
+
+export function findZoneOf({ name }: Pick<Chain, 'name'>): string | undefined {
+  return /^(?:[a-z]+_)?(?:IN|FWD|PRE)_(?!policy_)(.+?)(?:_(?:pre|log|deny|allow|post))?$/.exec(name)?.[1]
+}
+
+/** firewalld only removes a rule in its own words, which the packet filter does not show. */
+function adviseFirewalld({ chain }: FilterPosition): Action[] {
+  const zone = findZoneOf(chain)
+  const list: string = chain.name.endsWith('_direct')
+    ? '--direct --get-all-rules'
+    : zone === undefined
+      ? '--list-all-zones'
+      : `--zone=${quoteWord(zone)} --list-all`
+  return [
+    look('Find the rule in firewalld', `firewall-cmd ${list}`),
+    runAfter('Remove it with firewall-cmd --permanent, then', 'firewall-cmd --reload'),
+  ]
+}

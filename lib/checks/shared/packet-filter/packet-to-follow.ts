@@ -1,0 +1,85 @@
+import { limits } from '#core/limits.ts'
+import { countReachable } from '#parsers/firewall/chain-index.ts'
+import { exceedsLimit, follow, type Stop } from '#parsers/firewall/follow.ts'
+import type { Packet } from '#parsers/firewall/packet.ts'
+import type { Hook, Ruleset } from '#parsers/firewall/ruleset.ts'
+
+/** A packet that must pass these hooks. */
+export interface Journey {
+  readonly hooks: readonly Hook[]
+  readonly packet: Packet
+  /** Clients that have lately sent or received such packets. */
+  readonly clients?: readonly string[]
+  /** They have used the address, but perhaps another port. */
+  readonly mayHaveOthers?: true
+}
+
+/** One cause, and all journeys that end there. */
+export interface Blockade<J extends Journey> {
+  readonly stop: Stop
+  readonly journeys: readonly [J, ...J[]]
+}
+
+/**
+ * Follows all packets, and returns the rules where they end.
+ * @param subjectOf packets with the same subject: the first that ends is enough
+ */
+export function findBlockades<J extends Journey>(
+  ruleset: Ruleset,
+  journeys: readonly J[],
+  subjectOf: (journey: J) => string,
+): Blockade<J>[] {
+  const found = new Map<string, { readonly stop: Stop; readonly journeys: [J, ...J[]] }>()
+  const blocked = new Set<string>()
+  for (const journey of journeys) {
+    const stop = follow(ruleset, journey.hooks, journey.packet) ?? followClients(ruleset, journey)
+    if (stop === undefined) continue
+    const subject = subjectOf(journey)
+    if (blocked.has(subject)) continue
+    blocked.add(subject)
+    // Where rules are missing, clients and health checks need different ones.
+    const missing = stop.isMissing && journey.packet.source !== undefined
+    const key = JSON.stringify([stop.how, stop.chain.table, stop.chain.name, stop.rule?.text, missing])
+    const same = found.get(key)
+    if (same === undefined) found.set(key, { stop, journeys: [journey] })
+    else same.journeys.push(journey)
+  }
+  return [...found.values()]
+}
+
+export function isTooLong(ruleset: Ruleset, journeys: readonly Journey[]): boolean {
+  return (
+    countReachable(ruleset) > limits.metRules &&
+    journeys.some(({ hooks, packet }) => exceedsLimit(ruleset, hooks, packet))
+  )
+}
+
+/** A ban of some clients is intended. A ban of all who have used the service is not: they may be behind one proxy. */
+function followClients(ruleset: Ruleset, journey: Journey): Stop | undefined {
+  const { hooks, packet, clients = [], mayHaveOthers } = journey
+  let stop: Stop | undefined
+  const field = clientFieldOf(packet)
+  for (const client of clients) {
+    stop = follow(ruleset, hooks, { ...packet, [field]: client })
+    // A port may be open only to clients that have not come lately.
+    const isBan = stop?.rule?.conditions.some(({ on, not }) => on === 'source' && not !== true)
+    if (stop?.how !== 'dropped' || (mayHaveOthers && !isBan)) return undefined
+  }
+  return stop && { ...stop, clients }
+}
+
+/** An answer has a known source. */
+function clientFieldOf({ source }: Packet): 'source' | 'address' {
+  return source === undefined ? 'source' : 'address'
+}
+
+/** The packets for which the rules must be kept. */
+export function listPackets(journeys: readonly Journey[]): Packet[] {
+  const known = new Map(
+    journeys.flatMap(({ packet, clients = [] }) => clients.map(each => [each, packet] as const)),
+  )
+  return [
+    ...journeys.map(({ packet }) => packet),
+    ...[...known].map(([source, packet]) => ({ ...packet, source })),
+  ]
+}

@@ -1,0 +1,51 @@
+import { cannotTell, type Rules } from '#core/rule.ts'
+import { declareValues } from '#core/values.ts'
+
+/** Where and how the packet filter stops a packet. */
+interface StopValues {
+  readonly filterRule?: string
+  readonly chain?: string
+  readonly how?: string
+  readonly to?: string
+  readonly sendsTo?: string
+  readonly mark?: number
+  readonly packets?: string
+  readonly blocks?: string
+  readonly checksPass?: boolean
+  readonly direction?: 'in' | 'out'
+}
+
+const blocking = {
+  state: 'CRITICAL',
+  basis: 'inferred',
+  values: declareValues<StopValues>(),
+  clients: 'all fail',
+  blames: ['filter'],
+} as const
+
+/** What check_lvs_director and check_lvs_realserver report about the packet filter. Their tables add the links. */
+export const packetFilterRules = {
+  'firewall-refuses': {
+    ...blocking,
+    when: 'a rule of the packet filter drops packets of the service or VRRP adverts, or sends them elsewhere',
+    reads: ['packet filter'],
+  },
+  firewall: {
+    ...blocking,
+    when: 'the packet filter drops everything that no rule allows, and has no rule for packets of the service or for VRRP adverts',
+    reads: ['packet filter'],
+  },
+  'firewall-limit': {
+    state: 'WARNING',
+    basis: 'inferred',
+    clients: 'some fail',
+    blames: ['filter'],
+    when: 'the packet filter drops a part of what ordinary clients send: because of a low limit, the size of packets, or by chance',
+    reads: ['packet filter'],
+  },
+  'firewall-unreadable': {
+    ...cannotTell,
+    when: 'with --firewall: the check cannot read the rules of the packet filter',
+    reads: ['packet filter'],
+  },
+} as const satisfies Rules

@@ -1,0 +1,157 @@
+import { joinWords, plural, quoteWord, shorten } from '@lvs/plugin/text'
+import { type Action, cutting, fix, runCommand } from '#core/action.ts'
+import type { Values } from '#core/values.ts'
+import { describeRule as summarizeRule } from '#parsers/firewall/describe-rule.ts'
+import type { FilterPosition, Stop } from '#parsers/firewall/follow.ts'
+import type { Packet } from '#parsers/firewall/packet.ts'
+import { type Chain, programIn, type Rule, removalOf } from '#parsers/firewall/ruleset.ts'
+import { keepFilterRule } from '../lasting.ts'
+import type { FirewallFacts } from './facts.ts'
+import { adviseOwner, findOwner, findZoneOf } from './owners.ts'
+
+/** The rule that decides, or only its chain if that is a policy: `iptables INPUT -p tcp --dport 80 -j DROP`. */
+export function nameRule(stop: Stop): string {
+  const { rule, chain } = stop
+  if (stop.isMissing || rule === undefined) return nameChain(stop)
+  return shorten(`${nameChain(stop)} ${nameContent(chain, rule)}`, 160)
+}
+
+/** The rule in parentheses. If one is missing, the chain that should have it. */
+export function describeRule(stop: Stop): string {
+  const { clients = [] } = stop
+  const who = `${plural(clients.length, 'the only recent client', 'all recent clients')}, ${joinWords(clients, 2)}`
+  const rule = stop.isMissing ? `, which no rule of ${nameChain(stop)} allows` : ` (${nameRule(stop)})`
+  return clients.length === 0 ? rule : ` for ${who}${rule}`
+}
+
+export function valuesOfStop(stop: Stop): Values {
+  return { [stop.isMissing ? 'chain' : 'filterRule']: nameRule(stop), how: stop.how, to: stop.to }
+}
+
+export function ruleOfStop({ isMissing }: Stop): 'firewall' | 'firewall-refuses' {
+  return isMissing ? 'firewall' : 'firewall-refuses'
+}
+
+/** The rules of keepalived.conf explain what keepalived drops itself. */
+export function variantOfStop({ chain, rule }: Stop): 'keepalived' | undefined {
+  return rule !== undefined && findOwner({ chain, rule }) === 'keepalived' ? 'keepalived' : undefined
+}
+
+export function hintToRaise({ chain, rule }: FilterPosition): Action[] {
+  const owner = findOwner({ chain, rule })
+  const place = owner === undefined ? '' : ` in ${owner}`
+  return [fix(`Raise the limit of this rule${place}: ${nameContent(chain, rule)}`)]
+}
+
+/** nft and tc change a rule by its number. */
+function nameContent({ table }: Chain, rule: Rule): string {
+  return /^(?:nft|tc) /.test(table) ? `${rule.text}: ${summarizeRule(rule)}` : rule.text
+}
+
+/** `iptables INPUT`, `iptables -t raw PREROUTING`, `nft inet filter input`. */
+export function nameChain({ chain: { table, name } }: Pick<Stop, 'chain'>): string {
+  const [program = '', ...names] = table.split(' ')
+  return `${/^ip6?tables/.test(program) ? programIn(program, names) : table} ${name}`
+}
+
+/** The action that lets these packets pass: remove the rule that drops them, or add the one that is missing. */
+export function hintToPass(stop: Stop, packets: readonly [Packet, ...Packet[]]): Action[] {
+  const { chain, rule, isMissing } = stop
+  if (isMissing || rule === undefined) return [allow(chain, packets)]
+  const byOwner = adviseOwner({ chain, rule }, packets[0])
+  const removal = removalOf(chain, rule)
+  // Unlike a rule that drops packets, such a rule may serve other clients.
+  const isNat: boolean = /\b(?:[ds]nat|masquerade|redirect|netmap|tproxy)\b/i.test(rule.text)
+  const command = removal && isNat ? cutting(removal, 'any service that needs this rule') : removal
+  return byOwner ?? [keepFilterRule(fix('Remove the rule', command))]
+}
+
+function allow(chain: Chain, packets: readonly [Packet, ...Packet[]]): Action {
+  const [packet] = packets
+  const { protocol, port } = packet
+  const ports = [...new Set(packets.flatMap(each => (each.protocol === protocol ? (each.port ?? []) : [])))]
+  const [program = '', ...names] = chain.table.split(' ').map(quoteWord)
+  // Programs that manage the rules would remove one that they do not know.
+  const manager = port === undefined ? undefined : findManager(chain)
+  if (manager === 'ufw') return runCommand(`ufw allow ${ports.join(',')}/${protocol}`)
+  if (manager === 'firewalld') {
+    const zone = findZoneOf(chain)
+    const add = [
+      ...(zone === undefined ? [] : [`--zone=${quoteWord(zone)}`]),
+      ...ports.map(each => `--add-port=${each}/${protocol}`),
+    ].join(' ')
+    return runCommand(`firewall-cmd ${add}; firewall-cmd --permanent ${add}`)
+  }
+  const sources = [...new Set(packets.flatMap(({ source }) => source ?? []))]
+  const command =
+    program === 'nft'
+      ? `nft insert rule ${names.join(' ')} ${quoteWord(chain.name)} ${describeForNft(packet, ports, sources)} accept`
+      : `${programIn(program, names)} -I ${quoteWord(chain.name)} ${describeForIptables(packet, ports, sources)} -j ACCEPT`
+  return keepFilterRule(runCommand(command))
+}
+
+/** The program that manages the rules for incoming packets. */
+function findManager(chain: Chain): 'ufw' | 'firewalld' | undefined {
+  const { table, name } = chain
+  if (table.endsWith(' firewalld') && name.startsWith('filter_IN')) return 'firewalld'
+  return isManagedByUfw(chain) && name === 'INPUT' ? 'ufw' : undefined
+}
+
+/** firewalld has a table of its own, or with its older backend chains in those of iptables. */
+export function isManagedByFirewalld({ table, rules }: Chain): boolean {
+  const isOwn = (name: string) => /^(?:INPUT|FORWARD)_direct$/.test(name)
+  return (
+    table.endsWith(' firewalld') ||
+    rules.some(({ actions }) => actions.some(each => 'chain' in each && isOwn(each.chain)))
+  )
+}
+
+export function isManagedByUfw({ rules }: Chain): boolean {
+  return rules.some(({ actions }) => actions.some(each => 'chain' in each && /^ufw6?-/.test(each.chain)))
+}
+
+/** The name vrrp is not in the /etc/protocols of every host. */
+const spellings: Readonly<Record<string, string>> = { icmpv6: 'ipv6-icmp', vrrp: '112' }
+
+function listForNft(values: readonly (string | number)[]): string {
+  return values.length > 1 ? `{ ${values.join(', ')} }` : values.join()
+}
+
+function describeForNft(packet: Packet, ports: readonly number[], sources: readonly string[]): string {
+  if (isKnown(packet)) return 'ct state established,related'
+  const { family, protocol, address } = packet
+  const ip = family === 6 ? 'ip6' : 'ip'
+  const from = sources.length === 0 ? '' : `${ip} saddr ${listForNft(sources)} `
+  if (ports.length > 0) return `${from}${protocol} dport ${listForNft(ports)}`
+  const to = address === undefined ? '' : `${ip} daddr ${address} `
+  return `${from}${to}meta l4proto ${spellings[protocol] ?? protocol}`
+}
+
+/** Any filter needs this rule: it lets in the answers to what this host asks. */
+function isKnown({ states }: Packet): boolean {
+  return states?.every(each => each === 'established') === true
+}
+
+function describeForIptables(packet: Packet, ports: readonly number[], sources: readonly string[]): string {
+  if (isKnown(packet)) return '-m conntrack --ctstate ESTABLISHED,RELATED'
+  const { protocol, address } = packet
+  const name = protocol === 'ipencap' ? '4' : (spellings[protocol] ?? protocol)
+  const from = sources.length === 0 ? '' : `-s ${sources.join(',')} `
+  if (ports.length > 1) return `${from}-p ${name} -m multiport --dports ${ports.join(',')}`
+  if (ports.length === 1) return `${from}-p ${name} --dport ${ports[0]}`
+  return `${from}${address === undefined ? '' : `-d ${address} `}-p ${name}`
+}
+
+/** What -v shows of it. */
+export function describePacketFilter(firewall: FirewallFacts): string {
+  if (firewall === 'not asked')
+    return 'the packet filter was not checked: use --firewall to read it with sudo'
+  if (!firewall.ok) return `the packet filter was not checked: ${firewall.text}`
+  const { asked, ruleset, gap, doubt = gap?.text } = firewall.value
+  if (doubt !== undefined) return `a part of the packet filter was not checked: ${gap?.text ?? doubt}`
+  if (asked.length === 0) return 'the kernel has no packet filter'
+  const policies = ruleset.flatMap(({ table, name, base }) =>
+    base?.drops === true ? [`${table} ${name} drops packets that no rule matches`] : [],
+  )
+  return `the packet filter was read with ${joinWords([...asked])}${policies.map(each => `; ${each}`).join('')}`
+}

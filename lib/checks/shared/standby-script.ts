@@ -1,0 +1,33 @@
+/** A notify script may set a director up for its role. Then a standby rightly differs from the MASTER. */
+
+import { state } from '@lvs/plugin'
+import type { Finding } from '#findings.ts'
+import type { Interface } from '#parsers/host/interface.ts'
+import type { Candidate } from '#parsers/keepalived/candidate.ts'
+import type { VrrpInstance } from '#parsers/keepalived/model.ts'
+
+export type NotifyScript = NonNullable<Candidate['notify']>
+
+/** The first script that keepalived runs when one of these instances becomes MASTER. */
+export function findScript(
+  instances: readonly { readonly candidate?: Candidate | undefined }[],
+): NotifyScript | undefined {
+  return instances.find(({ candidate }) => candidate?.notify)?.candidate?.notify
+}
+
+/** undefined unless this host is the standby of all instances. As real server, it has the VIPs on another interface. */
+export function findStandbyScript(
+  instances: readonly VrrpInstance[],
+  interfaces: readonly Interface[],
+): NotifyScript | undefined {
+  const lacks = (vip: string, device: string | undefined): boolean =>
+    interfaces.some(({ name, addresses }) => name === device && addresses.every(each => each.address !== vip))
+  const isStandby = ({ vips, interface: own }: VrrpInstance): boolean =>
+    vips.length > 0 && vips.every(({ address, device = own?.value }) => lacks(address, device))
+  return instances.every(isStandby) ? findScript(instances) : undefined
+}
+
+/** @param seen what would be a problem on the MASTER */
+export function reportLeftToScript(seen: string, { keyword, program }: NotifyScript): Finding {
+  return state('OK', `${seen} on this standby; not checked: whether ${keyword} ${program} changes that`)
+}

@@ -1,0 +1,175 @@
+/** Which adverts an instance gets and accepts, as in vrrp_check_packet() and open_vrrp_read_socket() of keepalived. */
+
+import { familyOf as familyOfAddress } from '#core/address.ts'
+import type { Mark } from '#core/mark.ts'
+import type { Switch } from '#parsers/keepalived/candidate.ts'
+import type { DescribedHmac, DescribedInstance } from '#parsers/keepalived/configuration.ts'
+import { toBits } from '#parsers/keepalived/values/address.ts'
+import { unknownVersion } from '#parsers/keepalived/version.ts'
+import type { Deafness } from './course.ts'
+import { familyOf } from './identity.ts'
+import type { Seat } from './layout.ts'
+import { findDevice } from './trackers.ts'
+import { type Traits, traitsOf } from './traits.ts'
+
+/** Why an advert does not count. */
+export interface AdvertRefusal {
+  readonly reason: Deafness
+  /** It never arrives. One that arrives restarts the timer of a MASTER, even if keepalived rejects it. */
+  readonly isLost?: true
+  /** With skip_check_adv_addr, a BACKUP only checks this if the advert is from another sender than the last one. */
+  readonly isSkippable?: true
+  readonly own?: string
+  readonly theirs?: string
+  /** The line to change. Absent: that of the instance. */
+  readonly mark?: Mark | undefined
+  /** That line is in the file of the sender. */
+  readonly blamesSender?: true
+}
+
+/** What stands in for facts that the files do not show. */
+export interface Guesses {
+  /** For directors with an unknown version. */
+  readonly version?: string
+  /** A unicast peer that may be the address of a director is not. */
+  readonly peersDiffer?: true
+  /** A member of a sync group has never accepted an advert of its MASTER, so it skips no check. Only the group keeps it BACKUP. */
+  readonly isHeldBack?: true
+}
+
+export function findTraits({ host }: Seat, guesses: Guesses): Traits {
+  const { version } = host.model.global
+  return traitsOf(version === unknownVersion ? (guesses.version ?? version) : version)
+}
+
+export function hasSwitch({ candidate }: DescribedInstance, name: Switch): boolean {
+  return candidate?.conduct?.switches.includes(name) === true
+}
+
+export function findRefusal(sender: Seat, receiver: Seat, guesses: Guesses): AdvertRefusal | undefined {
+  return findLoss(sender, receiver, guesses) ?? findRejection(sender, receiver, guesses)
+}
+
+function findLoss(sender: Seat, receiver: Seat, guesses: Guesses): AdvertRefusal | undefined {
+  const [theirs, own] = [sender.instance, receiver.instance]
+  if (theirs.routerId?.value !== own.routerId?.value)
+    return { ...differ('virtual_router_id', own.routerId, theirs.routerId), isLost: true }
+  const isUnicast = theirs.unicastPeers.length > 0
+  if (isUnicast !== own.unicastPeers.length > 0)
+    return { reason: 'unicast', isLost: true, mark: own.unicastPeers[0]?.mark }
+  if (isUnicast && !(listsPeer(sender, receiver) ?? !guesses.peersDiffer))
+    return { reason: 'unicast_peer', isLost: true, mark: theirs.unicastPeers[0]?.mark, blamesSender: true }
+  if (theirs.multicastGroup !== own.multicastGroup)
+    return { reason: 'multicast group', isLost: true, own: own.multicastGroup, theirs: theirs.multicastGroup }
+  // AH is another IP protocol.
+  if ((theirs.authentication?.type === 'AH') !== (own.authentication?.type === 'AH'))
+    return { reason: 'authentication', isLost: true, mark: own.authentication?.mark }
+  return undefined
+}
+
+function findRejection(sender: Seat, receiver: Seat, guesses: Guesses): AdvertRefusal | undefined {
+  const [theirs, own] = [sender.instance, receiver.instance]
+  const traits = findTraits(receiver, guesses)
+  if (theirs.version.value !== own.version.value) return differ('version', own.version, theirs.version)
+  const signsAlike = traits.signsDifferently === findTraits(sender, guesses).signsDifferently
+  if (
+    theirs.authentication?.password !== own.authentication?.password ||
+    !acceptsSignature(theirs.hmac, own.hmac, signsAlike)
+  )
+    return { reason: 'authentication', mark: (own.hmac ?? own.authentication)?.mark }
+  if (own.version.value === 2 && theirs.advertInterval.value !== own.advertInterval.value)
+    return differ('advert_int', own.advertInterval, theirs.advertInterval)
+  const isHeldBack = guesses.isHeldBack && receiver.unit.length > 1 && !sender.isNext && !receiver.isNext
+  const skippable =
+    !traits.acceptsOtherVips && !isHeldBack && hasSwitch(own, 'skip_check_adv_addr')
+      ? { isSkippable: true as const }
+      : {}
+  const checksSender =
+    hasSwitch(own, 'check_unicast_src') || (own.hmac !== undefined && isSigning(theirs.hmac))
+  if (own.unicastPeers.length > 0 && checksSender && !(listsPeer(receiver, sender) ?? !guesses.peersDiffer))
+    return { reason: 'unicast_peer', mark: own.unicastPeers[0]?.mark, ...skippable }
+  if (traits.acceptsOtherVips) return undefined
+  const [expected, sent] = [listAdvertised(own), listAdvertised(theirs)]
+  const addresses = new Set(sent.map(({ address }) => address))
+  const missing = expected.find(({ address }) => !addresses.has(address))
+  if (missing === undefined && expected.length === sent.length) return undefined
+  return { reason: 'VIPs', mark: (missing ?? expected.at(-1))?.mark, ...skippable }
+}
+
+function listAdvertised({ vips }: DescribedInstance): DescribedInstance['vips'] {
+  return vips.filter(({ excluded }) => !excluded)
+}
+
+type MarkedNumber = { readonly value: number; readonly mark?: Mark } | undefined
+
+function differ(reason: Deafness, own: MarkedNumber, theirs: MarkedNumber): AdvertRefusal {
+  return { reason, own: String(own?.value), theirs: String(theirs?.value), mark: own?.mark }
+}
+
+function isSigning(hmac: DescribedHmac | undefined): hmac is DescribedHmac {
+  return hmac !== undefined && hmac.mode !== 'receive-only'
+}
+
+function acceptsSignature(
+  theirs: DescribedHmac | undefined,
+  own: DescribedHmac | undefined,
+  signsAlike: boolean,
+): boolean {
+  if (!isSigning(theirs)) return own?.mode !== 'enforce'
+  const [sent, known] = [theirs, own].map(each => each?.keys.find(({ id }) => id === theirs.activeKey))
+  if (sent === undefined || known === undefined || !signsAlike) return false
+  // Nobody reads a key that has a file of its own.
+  return sent.bytes === undefined || known.bytes === undefined || sent.bytes === known.bytes
+}
+
+/** The addresses at which an instance may get unicast. Without unicast_src_ip, only those of the whole host are known, or none. */
+function listOwn({ instance, host }: Seat): readonly string[] {
+  const family = familyOf(instance)
+  if (instance.unicastSource !== undefined) return [instance.unicastSource.value]
+  return host.addresses.filter(each => familyOfAddress(each) === family)
+}
+
+/** Whether the unicast peers of one instance contain the other. undefined: the files do not show it. */
+export function listsPeer(seat: Seat, peer: Seat): boolean | undefined {
+  const listed = seat.instance.unicastPeers.map(({ value }) => value)
+  const own = listOwn(peer)
+  if (own.length > 0) return own.some(each => listed.includes(each))
+  const known = new Set(seat.circle.flatMap(listOwn))
+  const open = new Set(listed.filter(each => !known.has(each)))
+  if (open.size === 0) return false
+  const nameless = new Set(seat.circle.flatMap(each => (listOwn(each).length === 0 ? each.director : [])))
+  const all = seat.circle.flatMap(({ instance }) => instance.unicastPeers.map(({ value }) => value))
+  // Copies of one file may all name the same director.
+  const hasEnough =
+    new Set(all).difference(known).size >= nameless.size || peer.instance.unicastPeers.length === 0
+  nameless.delete(seat.director)
+  return (hasEnough && open.size >= nameless.size) || undefined
+}
+
+/** Positive if the first has the higher address, which wins a tie between two MASTERs. undefined: that is unknown. */
+export function compareSources(one: Seat, other: Seat): number | undefined {
+  const [own, theirs] = [listSources(one), listSources(other)]
+  if (own.length === 0 || theirs.length === 0) return undefined
+  if (own.every(each => theirs.every(their => each > their))) return 1
+  return own.every(each => theirs.every(their => each < their)) ? -1 : undefined
+}
+
+/** keepalived uses the first address of the interface, and for IPv6 its link-local one. */
+function listSources(seat: Seat): bigint[] {
+  const { unicastSource, vips, useVmac } = seat.instance
+  if (unicastSource !== undefined) return [toBits(unicastSource.value)]
+  const virtual = new Set(seat.host.model.instances.flatMap(each => each.vips.map(({ address }) => address)))
+  const own = listOwn(seat).filter(each => !virtual.has(each) && !each.startsWith('127.'))
+  if (familyOf(seat.instance) === 6)
+    return useVmac
+      ? []
+      : own.filter(each => each.startsWith('fe80:')).map(each => toBits(each.replace(/%.*/, '')))
+  const vip = vips.find(
+    each => each.family === 4 && findDevice(seat.instance, each) === seat.instance.interface?.value,
+  )
+  const all = own.map(toBits)
+  if (vip === undefined) return all
+  const hostBits = BigInt(32 - Math.min(24, vip.prefix))
+  const near = all.filter(each => each >> hostBits === toBits(vip.address) >> hostBits)
+  return near.length > 0 ? near : all
+}

@@ -1,0 +1,309 @@
+/** What a situation leaves open about an arena. Each gap only counts if another guess gives another result. */
+import type { DescribedModel } from '#parsers/keepalived/configuration.ts'
+import { unknownVersion } from '#parsers/keepalived/version.ts'
+import { findTraits, hasSwitch, listsPeer } from './adverts.ts'
+import { findWiring, largestCircle } from './assemble.ts'
+import { type Before, findBefore } from './before.ts'
+import type { Doubt } from './course.ts'
+import { familyOf } from './identity.ts'
+import type { Arena, Seat } from './layout.ts'
+import { findEffect, isEager, owner } from './priority.ts'
+import type { Happening } from './steps.ts'
+import { keyOf, listWatches } from './trackers.ts'
+import { typicalVersions } from './traits.ts'
+import {
+  type Assumption,
+  isDoubtfulProcess,
+  isDroppable,
+  read,
+  reportOf,
+  stateOf,
+  type World,
+} from './world.ts'
+
+/** With more unseen trackers on a director, it only tries that these fail alone, and that all fail together. */
+const mostUnseen = 6
+
+const known = new WeakMap<World['reports'], Map<Arena, readonly Before[]>>()
+
+/** The states that fit the reports best. The first is the most likely one. */
+export function listBefores(arena: Arena, reports: World['reports']): readonly Before[] {
+  const make = (assumption: Assumption): Before => findBefore(arena, { reports, assumption })
+  return known
+    .getOrInsertComputed(reports, () => new Map())
+    .getOrInsertComputed(arena, () => {
+      const unseen = listUnseen(arena, reports)
+      const all = [
+        {},
+        ...listAbsences(arena, reports),
+        ...unseen,
+        ...listDrops(arena),
+        ...listDroppedProcesses(arena),
+      ].map(make)
+      const least = Math.min(...all.map(({ misfits }) => misfits))
+      const fitting = all.filter(({ misfits }) => misfits === least)
+      const best = fitting[0] as Before
+      return [
+        ...fitting,
+        ...addFailures(best.world.assumption, unseen)
+          .map(make)
+          .filter(({ misfits }) => misfits <= least),
+        ...listGuesses(arena, best).map(each => make({ ...best.world.assumption, ...each })),
+      ]
+    })
+}
+
+/** If the reports prove a failure on one director, the trackers of the others are still unseen. */
+function addFailures(proved: Assumption, unseen: readonly Assumption[]): Assumption[] {
+  const { failing } = proved
+  if (failing === undefined) return []
+  return unseen.flatMap(each => {
+    const both = new Map([...(each.failing ?? []), ...failing])
+    return both.size > failing.size ? { ...each, failing: both } : []
+  })
+}
+
+/** Further states for an event that reads a file. */
+export function listBootBefores(arena: Arena, { world, stances }: Before): Before[] {
+  const stuck = arena.seats.find((_, at) => stances[at]?.isStuck)
+  const cures: Assumption[] =
+    stuck === undefined
+      ? []
+      : [{ isCured: true, doubt: { director: stuck.director, kind: 'tracker unseen' } }]
+  return [...listVersions(arena), ...cures].map(each =>
+    findBefore(arena, { ...world, assumption: { ...world.assumption, ...each } }),
+  )
+}
+
+function listAbsences({ seats }: Arena, reports: World['reports']): Assumption[] {
+  const unknown = Map.groupBy(
+    seats.filter(seat => stateOf(reports, seat) === undefined),
+    ({ director }) => director,
+  )
+  return [...unknown].map(([director, [seat]]) => {
+    const isSilent = reports.get(director)?.director.keepalived === 'unknown'
+    return {
+      absent: director,
+      doubt: isSilent
+        ? { director, kind: 'silent' }
+        : { director, kind: 'role unknown', subject: seat?.instance.name },
+    }
+  })
+}
+
+function listUnseen({ seats }: Arena, reports: World['reports']): Assumption[] {
+  return [...Map.groupBy(seats, ({ director }) => director)].flatMap(([director, own]) => {
+    const { unseen, director: reported } = reportOf(reports, own[0] as Seat)
+    const isSilent = reported.keepalived === 'unknown'
+    if (unseen.size === 0 && !isSilent) return []
+    const watches = own
+      .flatMap(({ instance }) => listWatches(instance))
+      .filter(each => !each.ignoredFor && (isSilent ? each.weight !== 0 : unseen.has(keyOf(each))))
+    const names = new Map(watches.map(each => [keyOf(each), each.name]))
+    const keys = [...names.keys()]
+    const sets = [...keys.slice(0, mostUnseen).map(key => [key]), ...(keys.length > 1 ? [keys] : [])]
+    return sets.map(
+      (set): Assumption => ({
+        failing: new Map([[director, new Set(set)]]),
+        doubt: isSilent
+          ? { director, kind: 'silent' }
+          : { director, kind: 'tracker unseen', subject: names.get(set[0] ?? '') },
+      }),
+    )
+  })
+}
+
+function listDrops({ seats }: Arena): Assumption[] {
+  for (const seat of seats) {
+    const script = listWatches(seat.instance).find(each => isDroppable(seat, each))
+    const kind = seat.host.model.global.version === unknownVersion ? 'version unknown' : 'tracker unseen'
+    if (script !== undefined)
+      return [{ dropsScripts: true, doubt: { director: seat.director, kind, subject: script.name } }]
+  }
+  return []
+}
+
+function listDroppedProcesses(arena: Arena): Assumption[] {
+  const seat = arena.seats.find(seat =>
+    listWatches(seat.instance).some(each => isDoubtfulProcess(seat, each)),
+  )
+  if (seat === undefined) return []
+  const { director, host } = seat
+  const doubt: Doubt =
+    host.model.global.version === unknownVersion
+      ? { director, kind: 'version unknown' }
+      : notModelled(director, 'track_process in a sync group before keepalived 2.2.0')
+  return [{}, ...listDrops(arena)].map(each => ({ ...each, dropsProcesses: true, doubt }))
+}
+
+/** The reports cannot rule these out: with files alone, they are themselves the result of a guess. */
+function listGuesses(arena: Arena, { wiring, hasUnexplainedSplit }: Before): Assumption[] {
+  const director = arena.seats[0]?.director ?? ''
+  const changesAdverts = (guess: Assumption): boolean =>
+    findWiring(arena, guess).wires.some(
+      ({ refusal }, at) => refusal?.reason !== wiring.wires[at]?.refusal?.reason,
+    )
+  const unsure = arena.seats.find(
+    seat =>
+      seat.instance.unicastPeers.length > 0 &&
+      seat.circle.length <= largestCircle &&
+      seat.circle.some(peer => peer.director !== seat.director && listsPeer(seat, peer) === undefined),
+  )
+  const peers: Assumption[] =
+    unsure === undefined
+      ? []
+      : [{ peersDiffer: true, doubt: notModelled(unsure.director, 'unicast_peer without unicast_src_ip') }]
+  const skipping = wiring.wires
+    .flatMap(({ from, to, refusal }) =>
+      refusal?.isSkippable && !wiring.seats[from]?.isNext ? (wiring.seats[to] ?? []) : [],
+    )
+    .find(({ unit, isNext }) => unit.length > 1 && !isNext)
+  const guesses: Assumption[] = [...listVersions(arena), ...peers].filter(changesAdverts)
+  if (skipping !== undefined) {
+    const doubt = notModelled(skipping.director, 'skip_check_adv_addr in a sync group whose files differ')
+    guesses.push({ isHeldBack: true, doubt })
+  }
+  if (hasUnexplainedSplit) {
+    const doubt = notModelled(director, 'a network that loses adverts')
+    guesses.push({ hearing: 'one way', doubt }, { hearing: 'both ways', doubt })
+  }
+  return guesses
+}
+
+function listVersions({ seats }: Arena): Assumption[] {
+  const director = seats.find(({ host }) => host.model.global.version === unknownVersion)?.director
+  return director === undefined
+    ? []
+    : typicalVersions.slice(1).map(version => ({ version, doubt: { director, kind: 'version unknown' } }))
+}
+
+function notModelled(director: string, subject: string): Doubt {
+  return { director, kind: 'not modelled', subject }
+}
+
+const crashes = new WeakMap<DescribedModel, boolean>()
+const blindSpots = new WeakMap<Arena, Doubt | undefined>()
+
+/** What the model cannot play at all. */
+export function findBlindSpot(arena: Arena, event: Happening): Doubt | undefined {
+  const { seats } = arena
+  const blind = seats.find(({ instance }) => instance.candidate?.conduct === undefined)
+  // If only one director is left, no priority matters.
+  const hasOneHeir = () =>
+    (event.kind === 'dies' || event.kind === 'stops') &&
+    new Set(seats.map(({ director }) => director)).size <= 2
+  if (blind !== undefined && !hasOneHeir())
+    return { director: blind.director, kind: 'no candidate', subject: blind.instance.name }
+  const own = seats.filter(({ director }) => director === event.director)
+  if ((event.kind === 'fails' || event.kind === 'recovers') && own.some(isMiscounted))
+    return notModelled(event.director, 'a script with weight 0 reverse')
+  if (event.kind === 'starts' && own.some(racesWithDelay))
+    return notModelled(event.director, 'priority 255 with a delay at the start')
+  if (event.kind === 'starts' && own.some(missesSequence))
+    return notModelled(event.director, 'a start with priority 255 and auth_type AH')
+  const started = event.kind === 'starts' ? own[0]?.host.model : undefined
+  const model = event.kind === 'reloads' ? event.model : started
+  if (event.director !== undefined && model !== undefined && crashes.getOrInsertComputed(model, mayCrash))
+    return notModelled(
+      event.director,
+      `unicast after multicast on one interface (keepalived ${model.global.version} may crash)`,
+    )
+  return blindSpots.getOrInsertComputed(arena, findUnmodelled)
+}
+
+/** After a reload, keepalived miscounts the faults of such an instance, and nothing shows that. */
+function isMiscounted({ instance }: Seat): boolean {
+  return listWatches(instance).some(each => each.kind === 'script' && each.weight === 0 && each.isReversed)
+}
+
+/** The first timer of the instance expires together with the delay. If it wins, the VIPs are bound up to two adverts later. */
+function racesWithDelay(seat: Seat): boolean {
+  const { startup = 0, afterBoot = 0 } = seat.host.model.global.delays ?? {}
+  return isEager(seat.instance) && startup + afterBoot > 0 && findTraits(seat, {}).isDeafWhileDelayed
+}
+
+/** It sends adverts before it has heard the sequence number of the MASTER, which may then reject them. */
+function missesSequence(seat: Seat): boolean {
+  return isEager(seat.instance) && seat.instance.authentication?.type === 'AH'
+}
+
+/** With AH, keepalived rejects an old sequence number. A director that does not hear the other one cannot learn the new one. */
+export function findReplay({ wiring: { seats, wires }, isFiltered }: Before): Doubt | undefined {
+  const usesAh = (at: number): boolean => seats[at]?.instance.authentication?.type === 'AH'
+  const open = wires.filter(
+    ({ from, to, refusal }) =>
+      usesAh(from) && refusal === undefined && !isFiltered(seats[from] as Seat, seats[to] as Seat),
+  )
+  const pairs = new Set(open.map(({ from, to }) => `${from} ${to}`))
+  const oneWay = open.find(({ from, to }) => !pairs.has(`${to} ${from}`))
+  return (
+    oneWay &&
+    notModelled((seats[oneWay.from] as Seat).director, 'auth_type AH with adverts in only one direction')
+  )
+}
+
+/** One interface of an instance returns while another one is still down. Or the other one follows, and restarts the instance. */
+export function findEarlyReturn({ wiring, world }: Before, event: Happening): Doubt | undefined {
+  if (event.kind !== 'recovers' || event.tracker.kind !== 'interface') return undefined
+  const isAffected = (seat: Seat): boolean => {
+    const down = listWatches(seat.instance).filter(
+      each => each.kind === 'interface' && findEffect(each, read(world, seat, keyOf(each))) === 'FAULT',
+    )
+    const state = stateOf(world.reports, seat)
+    const hasLeftFault = typeof state === 'object' && state.role !== 'FAULT'
+    return (
+      (down.length > 1 || hasLeftFault) &&
+      down.some(({ name }) => name === event.tracker.name) &&
+      findTraits(seat, {}).sharesFaultFlag
+    )
+  }
+  const isFound = wiring.seats.some(seat => seat.director === event.director && isAffected(seat))
+  return isFound ? notModelled(event.director, 'the return of one of two failed interfaces') : undefined
+}
+
+/** already_exist_sock() of keepalived 2.1 reads the unicast address of a multicast socket. */
+function mayCrash({ global, instances }: DescribedModel): boolean {
+  if (!global.version.startsWith('2.1.')) return false
+  const sockets = new Set<string>()
+  return instances.some(each => {
+    const socket = `${each.ownInterface ?? each.interface?.value} ${familyOf(each)} ${each.authentication?.type === 'AH'}`
+    if (each.unicastPeers.length === 0) sockets.add(socket)
+    return each.unicastPeers.length > 0 && sockets.has(socket)
+  })
+}
+
+function findUnmodelled({ seats, lots }: Arena): Doubt | undefined {
+  for (const seat of seats) {
+    const subject = describeUnmodelled(seat)
+    if (subject !== undefined) return notModelled(seat.director, subject)
+  }
+  for (const { claims } of lots) {
+    const hosts = new Set<unknown>()
+    const first = claims[0]?.seat as Seat
+    for (const { seat } of claims) {
+      if (hosts.has(seat.host)) return notModelled(seat.director, 'a VIP in two instances')
+      hosts.add(seat.host)
+      const isAlike =
+        seat.instance.routerId?.value === first.instance.routerId?.value &&
+        familyOf(seat.instance) === familyOf(first.instance)
+      if (isAlike && seat.circle !== first.circle)
+        return notModelled(seat.director, `another interface for ${seat.instance.name}`)
+    }
+  }
+  return undefined
+}
+
+function describeUnmodelled({ instance, circle, director }: Seat): string | undefined {
+  if (circle.length > largestCircle) return `more than ${largestCircle} instances with one virtual_router_id`
+  const others = circle.flatMap(each => (each.director === director ? [] : each.instance))
+  if (instance.priority.value === owner && others.some(({ priority }) => priority.value === owner))
+    return 'priority 255 on two directors'
+  if (
+    instance.version.value === 3 &&
+    hasSwitch(instance, 'v3_checksum_as_v2') &&
+    !others.every(each => hasSwitch(each, 'v3_checksum_as_v2'))
+  )
+    return 'v3_checksum_as_v2'
+
+  return instance.candidate?.conduct?.unmodelled[0]
+}

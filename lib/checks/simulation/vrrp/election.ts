@@ -1,0 +1,56 @@
+/** Whether a BACKUP takes the VIPs from a living MASTER, as in vrrp_state_backup() of keepalived. */
+import type { Tracker } from '#parsers/keepalived/candidate.ts'
+import type { Tracked } from '../situation.ts'
+import type { Obstacle } from './course.ts'
+
+/** One instance on the MASTER and on a BACKUP. */
+export interface Contest {
+  readonly instance: string
+  /** The priorities with all weights. */
+  readonly master: number
+  readonly backup: number
+  /** That of the BACKUP. On the MASTER it has no effect. */
+  readonly nopreempt?: true | undefined
+}
+
+/** What keeps a BACKUP from taking over. */
+interface Defeat extends Contest {
+  readonly kind: 'nopreempt' | 'weight'
+}
+
+/** The BACKUP wants to take over. Between a MASTER and a BACKUP, addresses do not decide a tie. */
+export function preempts(backup: number, master: number, nopreempt: boolean): boolean {
+  return !nopreempt && backup > master
+}
+
+/** @param contests one for each member of a sync group: the group only moves if the BACKUP wins them all */
+export function findDefeat<Own extends Contest>(contests: readonly Own[]): (Own & Defeat) | undefined {
+  const lost = contests.filter(
+    ({ master, backup, nopreempt }) => !preempts(backup, master, nopreempt === true),
+  )
+  const worst = lost.find(({ nopreempt }) => nopreempt) ?? lost[0]
+  return worst && { ...worst, kind: worst.nopreempt ? 'nopreempt' : 'weight' }
+}
+
+/**
+ * @param tracker the one that fails on the holder, if the instance of the defeat tracks it
+ * @param failing those that lower the priority of the BACKUP
+ */
+export function toObstacle(
+  defeat: Defeat,
+  directors: { readonly director: string; readonly holder: string },
+  tracker?: Tracker,
+  failing: readonly Tracked[] = [],
+): Obstacle {
+  const { kind, instance, master: holderPriority, backup: priority } = defeat
+  const [weight, neededWeight] = tracker ? [tracker.weight, suggestWeight(tracker, defeat)] : [0, 0]
+  return { kind, ...directors, instance, holderPriority, priority, weight, neededWeight, failing }
+}
+
+/** A round weight with which the BACKUP wins, if all directors use it. 0 if none is enough. */
+function suggestWeight({ kind, weight }: Tracker, { kind: reason, master, backup }: Defeat): number {
+  const needed = Math.ceil((Math.abs(weight) + master - backup + 1) / 10) * 10
+  // Priorities end at 1 and 254.
+  const isPossible = needed <= 253 && backup > 1 && master < 254
+  return reason === 'weight' && kind !== 'file' && isPossible ? Math.sign(weight) * needed : 0
+}

@@ -1,0 +1,203 @@
+/** Splits a cluster into parts that cannot affect each other, so that an event only costs work where it acts. */
+import type { DescribedInstance, DescribedModel } from '#parsers/keepalived/configuration.ts'
+import type { Director } from '../situation.ts'
+import { familyOf, identifyInstance } from './identity.ts'
+import { findDevice, keyOf, listUses } from './trackers.ts'
+
+export type Host = Pick<Director, 'name' | 'model' | 'addresses'>
+
+/** One instance on one director. */
+export interface Seat {
+  readonly director: string
+  readonly host: Host
+  readonly instance: DescribedInstance
+  /** Its place in the file. */
+  readonly order: number
+  /** It is in the file that a reload brings. */
+  readonly isNext: boolean
+  /** The members of its sync group, or itself alone. */
+  unit: readonly Seat[]
+  /** All with the same network, address family and virtual_router_id: its adverts are meant for them. */
+  circle: readonly Seat[]
+}
+
+/** VIPs that the same instances want on the same interfaces. */
+export interface Lot {
+  readonly vips: readonly string[]
+  readonly claims: readonly Claim[]
+}
+
+export interface Claim {
+  readonly seat: Seat
+  readonly device: string | undefined
+}
+
+/** Instances that adverts, sync groups or VIPs connect. */
+export interface Arena {
+  readonly seats: readonly Seat[]
+  readonly lots: readonly Lot[]
+}
+
+export interface ArenaLayout {
+  readonly arenas: readonly Arena[]
+  /** The arenas in which a director uses a tracker, by the name of the director and keyOf(). */
+  readonly users: ReadonlyMap<string, ReadonlyMap<string, ReadonlySet<Arena>>>
+}
+
+/** All failures of a cluster start from the same models. */
+const latest = new WeakMap<
+  DescribedModel,
+  { readonly hosts: readonly Host[]; readonly layout: ArenaLayout }
+>()
+
+/** @param next a director with the model that it reloads */
+export function findLayout(hosts: readonly Host[], next?: Host): ArenaLayout {
+  const first = hosts[0]?.model
+  if (first === undefined || next !== undefined) return makeLayout(hosts, next)
+  const known = latest.get(first)
+  const isSame = (one: Host, other: Host | undefined): boolean =>
+    one.name === other?.name && one.model === other.model && one.addresses === other.addresses
+  if (known?.hosts.length === hosts.length && hosts.every((each, at) => isSame(each, known.hosts[at])))
+    return known.layout
+  const layout = makeLayout(hosts)
+  latest.set(first, { hosts, layout })
+  return layout
+}
+
+function makeLayout(hosts: readonly Host[], next?: Host): ArenaLayout {
+  const present = hosts.flatMap(each => listSeats(each, false))
+  const seats = next === undefined ? present : [...present, ...listSeats(next, true)]
+  const networkOf = findNetworks(next === undefined ? [seats] : [present, seats])
+  const circles = Map.groupBy(
+    seats,
+    seat => `${networkOf(seat)} ${familyOf(seat.instance)} ${seat.instance.routerId?.value}`,
+  )
+  for (const circle of circles.values()) for (const seat of circle) seat.circle = circle
+  const lots = listLots(seats)
+  const successions = Map.groupBy(
+    seats.filter(({ director }) => director === next?.name),
+    // The oldest version has the least strict key.
+    ({ instance }) => identifyInstance(instance, '0'),
+  )
+  const rootOf = connect([
+    ...new Set(seats.map(({ unit }) => unit)),
+    ...circles.values(),
+    ...successions.values(),
+    ...lots.map(({ claims }) => claims.map(({ seat }) => seat)),
+  ])
+  const lotsByRoot = Map.groupBy(lots, ({ claims }) => rootOf((claims[0] as Claim).seat))
+  const arenas = [...Map.groupBy(seats, rootOf)].map(([root, own]) => ({
+    seats: own,
+    lots: lotsByRoot.get(root) ?? [],
+  }))
+  return { arenas, users: indexUsers(arenas) }
+}
+
+function listSeats(host: Host, isNext: boolean): Seat[] {
+  const { instances, syncGroups } = host.model
+  const groups = new Map(syncGroups.flatMap(group => group.members.map(({ value }) => [value, group])))
+  const seats = instances.map(
+    (instance, order): Seat => ({ director: host.name, host, instance, order, isNext, unit: [], circle: [] }),
+  )
+  for (const unit of Map.groupBy(seats, seat => groups.get(seat.instance.name) ?? seat).values())
+    for (const seat of unit) seat.unit = unit
+  return seats
+}
+
+/** The strongest evidence comes first. */
+const clues: readonly ((instance: DescribedInstance) => readonly string[])[] = [
+  ({ vips }) => vips.map(({ address }) => address),
+  ({ name }) => [name],
+  ({ interface: device }) => (device === undefined ? [] : [device.value]),
+  ({ routerId }) => [String(routerId?.value)],
+]
+
+interface Network {
+  readonly id: number
+  /** The interface of each director. */
+  readonly ports: Map<string, string>
+}
+
+/**
+ * Numbers the networks. No file says which interfaces are connected, and their names may differ between hosts. So two interfaces
+ * count as connected if their instances have something in common. Two interfaces of one director never do.
+ * @param batches a later one cannot change what an earlier one has shown
+ */
+function findNetworks(batches: readonly (readonly Seat[])[]): (seat: Seat) => number {
+  const networks = new Map<string, Network>()
+  const find = ({ director, instance }: Seat): Network => {
+    const port = `${director}\0${instance.interface?.value ?? `\0${instance.name}`}`
+    return networks.getOrInsertComputed(port, () => ({
+      id: networks.size,
+      ports: new Map([[director, port]]),
+    }))
+  }
+  const join = (one: Network, other: Network): void => {
+    if (other.ports.keys().some(director => one.ports.has(director))) return
+    for (const [director, port] of other.ports) {
+      one.ports.set(director, port)
+      networks.set(port, one)
+    }
+  }
+  for (const batch of batches) {
+    for (const listClues of clues) {
+      const first = new Map<string, Seat>()
+      for (const seat of batch)
+        for (const clue of listClues(seat.instance)) join(find(first.getOrInsert(clue, seat)), find(seat))
+    }
+  }
+  return seat => find(seat).id
+}
+
+function listLots(seats: readonly Seat[]): Lot[] {
+  const wanted = new Map<string, { readonly claims: Claim[]; signature: string }>()
+  for (const [at, seat] of seats.entries()) {
+    const { instance } = seat
+    const vips = instance.vips.map(vip => ({ address: vip.address, device: findDevice(instance, vip) }))
+    // An instance without VIPs is known by its name, which no address can equal.
+    if (vips.length === 0) vips.push({ address: `\0${instance.name}`, device: undefined })
+    for (const { address, device } of vips) {
+      const entry = wanted.getOrInsertComputed(address, () => ({ claims: [], signature: '' }))
+      if (entry.claims.at(-1)?.seat === seat) continue
+      entry.claims.push({ seat, device })
+      entry.signature += `${at} ${device}\0`
+    }
+  }
+  return [...Map.groupBy(wanted, ([, { signature }]) => signature).values()].map(same => ({
+    vips: same.map(([address]) => address).filter(address => !address.startsWith('\0')),
+    claims: same[0]?.[1].claims ?? [],
+  }))
+}
+
+/** Returns a function that gives the same seat for all that the lists connect. */
+function connect(lists: readonly (readonly Seat[])[]): (seat: Seat) => Seat {
+  const parents = new Map<Seat, Seat>()
+  const findRoot = (seat: Seat): Seat => {
+    const path: Seat[] = []
+    let root = seat
+    for (let above = parents.get(root); above !== undefined; above = parents.get(root)) {
+      path.push(root)
+      root = above
+    }
+    for (const each of path) parents.set(each, root)
+    return root
+  }
+  for (const list of lists) {
+    for (const seat of list) {
+      const [root, own] = [findRoot(list[0] as Seat), findRoot(seat)]
+      if (root !== own) parents.set(own, root)
+    }
+  }
+  return findRoot
+}
+
+function indexUsers(arenas: readonly Arena[]): ArenaLayout['users'] {
+  const users = new Map<string, Map<string, Set<Arena>>>()
+  for (const arena of arenas) {
+    for (const { director, instance } of arena.seats) {
+      const own = users.getOrInsertComputed(director, () => new Map())
+      for (const use of listUses(instance)) own.getOrInsertComputed(keyOf(use), () => new Set()).add(arena)
+    }
+  }
+  return users
+}

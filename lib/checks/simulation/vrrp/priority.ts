@@ -1,0 +1,43 @@
+/** How trackers change an instance, as in vrrp_track.c and track_file.c of keepalived. */
+import type { Tracker } from '#parsers/keepalived/candidate.ts'
+import type { DescribedInstance } from '#parsers/keepalived/configuration.ts'
+import { findReadings, type Reading } from './trackers.ts'
+
+/** The priority of the owner of an address. No weight changes it. */
+export const owner = 255
+
+/** It becomes MASTER at once when keepalived starts. */
+export function isEager({ state, priority }: DescribedInstance): boolean {
+  return state.value === 'MASTER' && priority.value === owner
+}
+
+/** A change of the priority, or the FAULT state. */
+export type TrackerEffect = number | 'FAULT'
+
+export function findEffect(
+  { kind, weight, isReversed, ignoredFor }: Tracker,
+  reading: Reading,
+): TrackerEffect {
+  if (ignoredFor !== undefined) return 0
+  const hurts = (reading !== 0) !== (isReversed === true)
+  if (weight === 0) return hurts ? 'FAULT' : 0
+  if (kind !== 'file') return weight < 0 === hurts ? weight : 0
+  return reading * weight <= -254 ? 'FAULT' : Math.min(253, reading * weight)
+}
+
+export function addEffects(priority: number, effects: readonly TrackerEffect[]): number {
+  if (priority === owner) return priority
+  const total = effects.reduce<number>((sum, each) => sum + (each === 'FAULT' ? 0 : each), priority)
+  return Math.max(1, Math.min(owner - 1, total))
+}
+
+/** The priority with all weights. A tracker without weight does not change it. */
+export function findPriority<Tracked extends Tracker>(
+  { priority, trackers }: { readonly priority: number; readonly trackers: readonly Tracked[] },
+  isFailing: (tracker: Tracked) => boolean = () => false,
+): number {
+  const read = (tracker: Tracked): Reading =>
+    findReadings([tracker])[isFailing(tracker) ? 'failed' : 'healthy']
+  const effects = trackers.map(each => findEffect(each, read(each)))
+  return addEffects(priority, effects)
+}

@@ -1,0 +1,222 @@
+/** Turns an event into that which happens to each instance. */
+import { unique } from '#core/lists.ts'
+import type { Watch } from '#parsers/keepalived/candidate.ts'
+import type { Event, Seconds } from '../situation.ts'
+import { findTraits } from './adverts.ts'
+import type { Stance } from './assemble.ts'
+import type { Before } from './before.ts'
+import { identifyInstance } from './identity.ts'
+import type { Seat } from './layout.ts'
+import { boot, type Condition, change, end, type Machine, type Node, type Role } from './machine.ts'
+import { findEffect, type TrackerEffect } from './priority.ts'
+import { findTrackers, isSameTracker, keyOf, type Reading } from './trackers.ts'
+import { listActive, read, reportOf, runsScript, toCondition } from './world.ts'
+
+/** An event, the start of all directors at once, or only the passing of time. */
+export type Happening = Event | { readonly kind: 'all start' | 'nothing'; readonly director?: undefined }
+
+interface Step {
+  readonly at: number
+  readonly apply: (machine: Machine) => void
+}
+
+export interface EventPlan {
+  readonly steps: readonly Step[]
+  /** From the event until time 0: the next runs of a script. */
+  readonly noticed?: Seconds
+  /** Plans with the same key have the same course. */
+  readonly key?: string
+  /** A reading after the event. */
+  readonly readAfter: (seat: Seat, key: string) => Reading
+  /** For each instance after a reload, the same one before it. */
+  readonly forebears?: ReadonlyMap<Seat, Seat>
+}
+
+/** keepalived runs each script at once. */
+const firstAnswer = 0.001
+
+export function makePlan(before: Before, event: Happening): EventPlan {
+  const { world, wiring } = before
+  const readAfter: EventPlan['readAfter'] = (seat, key) => read(world, seat, key)
+  const own = wiring.seats.filter(({ director }) => event.kind === 'all start' || director === event.director)
+  switch (event.kind) {
+    case 'nothing':
+      return { steps: [], readAfter }
+    case 'dies':
+    case 'stops':
+      return { steps: [endAll(before, own, () => event.kind === 'stops')], readAfter }
+    case 'fails':
+    case 'recovers':
+      return planTracker(before, own, event)
+    case 'starts':
+    case 'all start': {
+      const stopped = own.filter(seat => stanceOf(before, seat).role === 'off')
+      return { steps: listUnits(stopped).flatMap(unit => planBoot(before, unit)), readAfter }
+    }
+    case 'reloads':
+      return { ...planReload(before, own), readAfter }
+  }
+}
+
+export function stanceOf({ wiring, stances }: Before, seat: Seat): Stance {
+  return stances[wiring.places.get(seat) ?? 0] as Stance
+}
+
+export function nodeOf({ wiring }: Before, { nodes }: Pick<Machine, 'nodes'>, seat: Seat): Node {
+  return nodes[wiring.places.get(seat) ?? 0] as Node
+}
+
+function listUnits(seats: readonly Seat[]): (readonly Seat[])[] {
+  return unique(seats.map(({ unit }) => unit))
+}
+
+function endAll(before: Before, seats: readonly Seat[], resigns: (seat: Seat) => boolean): Step {
+  const apply = (machine: Machine): void => {
+    for (const seat of seats) end(machine, nodeOf(before, machine, seat), resigns(seat))
+  }
+  return { at: 0, apply }
+}
+
+function changeAll(before: Before, at: number, conditions: ReadonlyMap<Seat, Condition>): Step {
+  const units = listUnits([...conditions.keys()])
+  const apply = (machine: Machine): void => {
+    for (const [first] of units) change(machine, nodeOf(before, machine, first as Seat).unit, conditions)
+  }
+  return { at, apply }
+}
+
+function planTracker(
+  before: Before,
+  own: readonly Seat[],
+  event: Event & { kind: 'fails' | 'recovers' },
+): EventPlan {
+  const { world } = before
+  const key = keyOf(event.tracker)
+  const known = own[0] && findTrackers(own[0].host.model).get(key)
+  const reading = (event.kind === 'fails' ? known?.failed : known?.healthy) ?? 0
+  const readAfter: EventPlan['readAfter'] = (seat, each) =>
+    each === key && seat.director === event.director ? reading : read(world, seat, each)
+  const [links, conditions] = [new Map<Seat, Condition>(), new Map<Seat, Condition>()]
+  const { kind, name } = event.tracker
+  const isIt = (watch: Watch): boolean => isSameTracker(watch, event.tracker)
+  for (const seat of own) {
+    const watches = listActive(world, seat)
+    if (!watches.some(isIt) && (kind !== 'interface' || seat.instance.interface?.value !== name)) continue
+    const { role, condition, offset, isStuck, isExcused } = stanceOf(before, seat)
+    if (role === 'off') continue
+    const effects = watches.map((watch): TrackerEffect => {
+      const effect = findEffect(watch, readAfter(seat, keyOf(watch)))
+      return effect === 'FAULT' && isExcused && !isIt(watch) ? 0 : effect
+    })
+    // The offset may have come from the former content of this file.
+    const isExplained =
+      kind === 'file' &&
+      event.kind === 'recovers' &&
+      !watches.some(({ kind, isReversed }) => kind === 'script' && isReversed)
+    const after = toCondition(seat, [...effects, isExplained ? 0 : offset, isStuck ? 'FAULT' : 0], each =>
+      readAfter(seat, each),
+    )
+    if (after.isCut !== condition.isCut) links.set(seat, { ...condition, isCut: after.isCut })
+    if (
+      after.isCut !== condition.isCut ||
+      after.isFault !== condition.isFault ||
+      after.priority !== condition.priority
+    )
+      conditions.set(seat, after)
+  }
+  const noticed = known?.noticed(reading) ?? { least: 0, most: 0 }
+  // A VIP may depend on an interface that no instance tracks.
+  if (conditions.size === 0) return { steps: [], readAfter, key: kind === 'interface' ? undefined : '' }
+  // It makes no difference which member takes a sync group into the FAULT state.
+  const effects = [...conditions].map(([seat, { isFault, priority }]) => {
+    const isOnlyFault = isFault && priority === stanceOf(before, seat).condition.priority
+    return isOnlyFault ? `${seat.unit[0]?.order}` : `${seat.order} ${isFault} ${priority}`
+  })
+  const planKey = `${event.director} ${noticed.least} ${noticed.most} ${unique(effects)}`
+  if (kind !== 'interface')
+    return { steps: [changeAll(before, 0, conditions)], noticed, readAfter, key: planKey }
+  return { steps: [changeAll(before, 0, links), changeAll(before, noticed.most, conditions)], readAfter }
+}
+
+function planReload(before: Before, own: readonly Seat[]): Pick<EventPlan, 'steps' | 'forebears'> {
+  const [old, next] = [own.filter(({ isNext }) => !isNext), own.filter(({ isNext }) => isNext)]
+  const { reports, assumption } = before.world
+  const { keepalived } = reportOf(reports, own[0] as Seat).director
+  if (keepalived === 'stopped' || keepalived === 'host down' || assumption.absent === own[0]?.director)
+    return { steps: [] }
+  const identify = (seat: Seat): string =>
+    identifyInstance(seat.instance, findTraits(seat, assumption).version)
+  const byKey = new Map(next.toReversed().map(seat => [identify(seat), seat]))
+  const forebears = new Map(
+    old.flatMap(seat => (byKey.has(identify(seat)) ? [[byKey.get(identify(seat)) as Seat, seat]] : [])),
+  )
+  const steps = [
+    endAll(before, old, seat => !byKey.has(identify(seat))),
+    ...listUnits(next).flatMap(unit => planBoot(before, unit, forebears)),
+  ]
+  return { steps, forebears }
+}
+
+/** @param forebears absent at a start */
+function planBoot(before: Before, unit: readonly Seat[], forebears?: EventPlan['forebears']): Step[] {
+  const { world } = before
+  const first = unit[0] as Seat
+  const { director } = reportOf(world.reports, first)
+  const { startup = 0, afterBoot = 0 } = (forebears === undefined && first.host.model.global.delays) || {}
+  const delay = Math.max(startup, director.keepalived === 'host down' ? afterBoot : 0)
+  const { runsWhileDelayed, isDeafWhileDelayed } = findTraits(first, world.assumption)
+  const start = runsWhileDelayed ? 0 : delay
+  const times = { notBefore: delay, deafUntil: isDeafWhileDelayed ? delay : 0 }
+  const weighAll = (hasAnswers: boolean) =>
+    new Map(unit.map(seat => [seat, weighBooted(before, seat, hasAnswers, forebears)]))
+  const conditions = weighAll(false)
+  const roleOf = ({ seat }: Node): Role => {
+    const forebear = forebears?.get(seat)
+    return forebear === undefined ? 'off' : stanceOf(before, forebear).role
+  }
+  const apply = (machine: Machine): void => {
+    const nodes = nodeOf(before, machine, first).unit
+    for (const node of nodes) Object.assign(node, { condition: conditions.get(node.seat), ...times })
+    boot(machine, nodes, roleOf)
+  }
+  return [{ at: start, apply }, changeAll(before, start + firstAnswer, weighAll(true))]
+}
+
+/** The condition of an instance that keepalived has just read, before or after the first run of its scripts: initialise_tracking_priorities(). */
+function weighBooted(
+  before: Before,
+  seat: Seat,
+  hasAnswers: boolean,
+  forebears: EventPlan['forebears'],
+): Condition {
+  const { world } = before
+  const isReload = forebears !== undefined
+  const waits = !isReload || !findTraits(seat, world.assumption).trustsNewScripts
+  let isWaiting = false
+  const watches = listActive(world, seat)
+  const effects = watches.map((watch): TrackerEffect => {
+    const reading = read(world, seat, keyOf(watch))
+    if (watch.kind !== 'script') return findEffect(watch, reading)
+    // If keepalived already has the result of a script, it forgets `reverse`.
+    const forward = {
+      ...watch,
+      weight: watch.isReversed ? 0 - watch.weight : watch.weight,
+      isReversed: undefined,
+    }
+    if (isReload && runsScript(world, seat, keyOf(watch))) return findEffect(forward, reading)
+    if (hasAnswers) return findEffect(watch, reading)
+
+    isWaiting ||= waits && watch.weight === 0
+    return 0
+  })
+  const forebear = forebears?.get(seat)
+  const { offset = 0, isStuck = false } = forebear === undefined ? {} : stanceOf(before, forebear)
+  // An earlier reload may be the cause of what is unexplained. Otherwise it is a tracker, and lasts.
+  const lasts =
+    forebear !== undefined &&
+    !listActive(world, forebear).some(({ kind, isReversed }) => kind === 'script' && isReversed)
+  const unexplained: TrackerEffect[] = lasts
+    ? [offset, isStuck && !world.assumption.isCured ? 'FAULT' : 0]
+    : []
+  return { ...toCondition(seat, [...effects, ...unexplained], key => read(world, seat, key)), isWaiting }
+}

@@ -1,0 +1,177 @@
+/** Plays a plan several times, with different luck. */
+import { unique } from '#core/lists.ts'
+import type { Seconds } from '../situation.ts'
+import { assemble, type Chance } from './assemble.ts'
+import { type Before, noChance } from './before.ts'
+import { findCalm, run } from './clock.ts'
+import type { Arena, Claim, Lot, Seat } from './layout.ts'
+import { deliver, type Machine, never } from './machine.ts'
+import { type EventPlan, nodeOf, stanceOf } from './steps.ts'
+import { keyOf, type Reading } from './trackers.ts'
+import { read, reportOf } from './world.ts'
+
+/** A timer of a real host can be so many seconds late. If that changes the result, it is a race. */
+export const lateness = 0.03
+
+/** The fate of a lot in one run. */
+export interface Fate {
+  readonly after: readonly string[]
+  readonly isRestless: boolean
+  /** The last change of the holders. */
+  readonly settled: Seconds | undefined
+  readonly vacant: Seconds
+  readonly shared: Seconds
+}
+
+export interface Trial {
+  /** In its final state. */
+  readonly machine: Machine
+  readonly fates: readonly Fate[]
+}
+
+const none: Seconds = { least: 0, most: 0 }
+const timeless = { settled: undefined, vacant: none, shared: none }
+
+const latest = new WeakMap<Before, { readonly key: string; readonly trials: readonly Trial[] }>()
+
+/** The trackers of a large sync group often have the same effect, one after the other. */
+export function findTrials(arena: Arena, before: Before, plan: EventPlan, isOnce: boolean): readonly Trial[] {
+  const known = latest.get(before)
+  if (known !== undefined && known.key === plan.key) return known.trials
+  const trials = runTrials(arena, before, plan, isOnce)
+  if (plan.key !== undefined) latest.set(before, { key: plan.key, trials })
+  return trials
+}
+
+function runTrials(arena: Arena, before: Before, plan: EventPlan, isOnce: boolean): Trial[] {
+  const steps = plan.steps.toSorted((one, other) => one.at - other.at)
+  const trials: Trial[] = []
+  for (const chance of isOnce ? [noChance] : listChances(arena, before)) {
+    const machine = assemble(before, chance)
+    for (const { at, apply } of steps) {
+      if (at > machine.now) run(machine, at)
+      apply(machine)
+    }
+    deliver(machine)
+    const isCalm = findCalm(machine) === never
+    const restlessFrom = isCalm || run(machine, never) ? never : machine.now / 2
+    trials.push({ machine, fates: arena.lots.map(lot => findFate(lot, before, plan, machine, restlessFrom)) })
+    // No timer has played a part.
+    if (isCalm && machine.now === 0) break
+  }
+  return trials
+}
+
+/** The extremes: just after an advert and just before one, with each director as the fastest. Then some mixtures. */
+function listChances({ seats }: Arena, { world, wiring }: Before): Chance[] {
+  const names = unique(seats.map(({ director }) => director))
+  const extremes = names.slice(0, 8).flatMap(fastest =>
+    [0.001, 0.999].map(phase => ({
+      phaseOf: () => phase,
+      latenessOf: ({ director }: Seat) => (director === fastest ? 0 : lateness),
+    })),
+  )
+  const isSimple =
+    names.length <= 2 &&
+    wiring.wires.every(({ refusal }) => refusal === undefined) &&
+    new Set(wiring.settings.map(({ interval }) => interval)).size === 1
+  const mixtures = Array.from({ length: isSimple ? 0 : seats.length > 40 ? 2 : 12 }, (_, round): Chance => {
+    const draw = (seat: Seat, salt: number): number =>
+      scatter(round * 7919 + reportOf(world.reports, seat).order * 104_729 + salt)
+    // The members of a sync group have become MASTER together, so those with the same interval send together.
+    return {
+      phaseOf: seat =>
+        draw(seat, (seat.unit[0]?.order ?? 0) * 31 + seat.instance.advertInterval.value * 1009 + 1),
+      latenessOf: seat => draw(seat, 0) * lateness,
+    }
+  })
+  return [...extremes, ...mixtures]
+}
+
+/** A number between 0 and 1 that looks random, but is always the same. */
+function scatter(seed: number): number {
+  return Math.abs(Math.sin(seed + 1) * 43_758.5453) % 1
+}
+
+/** A VIP on an interface without link is of no use. */
+function isUsable({ seat, device }: Claim, readIn: (seat: Seat, key: string) => Reading): boolean {
+  return device === undefined || readIn(seat, keyOf({ kind: 'interface', name: device })) === 0
+}
+
+const knownHolders = new WeakMap<Before, Map<Lot, readonly string[]>>()
+
+export function listHolders(lot: Lot, before: Before): readonly string[] {
+  const holds = (claim: Claim): boolean =>
+    stanceOf(before, claim.seat).role === 'MASTER' &&
+    isUsable(claim, (seat, key) => read(before.world, seat, key))
+  return knownHolders
+    .getOrInsertComputed(before, () => new Map())
+    .getOrInsertComputed(lot, () => listNames(before, lot.claims.filter(holds)))
+}
+
+function listNames({ world }: Before, claims: readonly Claim[]): string[] {
+  if (claims.length <= 1) return claims.map(({ seat }) => seat.director)
+  const names = new Set(claims.map(({ seat }) => seat.director))
+  return [...world.reports.keys()].filter(name => names.has(name))
+}
+
+function findFate(lot: Lot, before: Before, plan: EventPlan, machine: Machine, restlessFrom: number): Fate {
+  const first = listHolders(lot, before)
+  const isStill = ({ seat }: Claim): boolean => nodeOf(before, machine, seat).changes.length === 0
+  // Only a plan without a key can change an interface.
+  if (plan.key !== undefined && lot.claims.every(isStill))
+    return { after: first, isRestless: false, ...timeless }
+  const spans = lot.claims
+    .filter(claim => isUsable(claim, plan.readAfter))
+    .map(claim => {
+      const { changes } = nodeOf(before, machine, claim.seat)
+      const times = stanceOf(before, claim.seat).role === 'MASTER' ? [-never, ...changes] : changes
+      return { claim, times: isLost(lot, claim, before, plan) && times[0] === 0 ? times.slice(2) : times }
+    })
+  const listClaimsAt = (time: number): Claim[] =>
+    spans.filter(({ times }) => times.findLastIndex(each => each <= time) % 2 === 0).map(({ claim }) => claim)
+  const moments = unique([0, ...spans.flatMap(({ times }) => times.filter(each => each > 0))]).sort(
+    (one, other) => one - other,
+  )
+  if ((moments.at(-1) ?? 0) > restlessFrom) {
+    const involved = spans.filter(({ times }) => times.length % 2 === 1 || (times.at(-1) ?? 0) > restlessFrom)
+    const claims = involved.map(({ claim }) => claim)
+    return { after: listNames(before, claims), isRestless: true, ...timeless }
+  }
+  let [after, since, changed, vacant, shared] = [first, 0, false, 0, 0]
+  for (const time of moments) {
+    const holders = listNames(before, listClaimsAt(time))
+    if (holders.length === after.length && holders.every((name, at) => name === after[at])) continue
+    if (after.length === 0) vacant += time - since
+    if (after.length > 1) shared += time - since
+    after = holders
+    since = time
+    changed = true
+  }
+  // The first state also lasts while keepalived has not noticed the event.
+  const count = (seconds: number, isFirst: boolean): Seconds => {
+    const { least, most } = (isFirst && plan.noticed) || none
+    return { least: seconds + least, most: seconds + most }
+  }
+  return {
+    after,
+    isRestless: false,
+    settled: changed ? count(since, true) : undefined,
+    vacant: after.length === 0 ? none : count(vacant, first.length === 0),
+    shared: after.length > 1 ? none : count(shared, first.length > 1),
+  }
+}
+
+/** A reload moves a VIP between two MASTERs. keepalived goes through its old instances in order, so the later one removes it again. */
+function isLost({ claims }: Lot, { seat }: Claim, before: Before, { forebears }: EventPlan): boolean {
+  const forebear = forebears?.get(seat)
+  if (forebears === undefined || forebear === undefined || stanceOf(before, forebear).role !== 'MASTER')
+    return false
+  return claims.some(
+    ({ seat: giver }) =>
+      giver.host === forebear.host &&
+      giver.order > forebear.order &&
+      stanceOf(before, giver).role === 'MASTER' &&
+      forebears.values().some(each => each === giver),
+  )
+}

@@ -1,0 +1,18 @@
+import { failure, type Outcome, type Probes, success } from '@lvs/checks/probe'
+import { openIniFiles, parseCommand, synonyms } from '@lvs/checks/runtime'
+import type { Table, Values } from '@lvs/plugin'
+import { commonOptions, readFileWords } from '@lvs/plugin/runner'
+
+/** Parses the words of a --call of a check with one mode, with its --extra-opts. */
+export async function parseCall<T extends Table>(
+  check: string,
+  options: T,
+  argv: readonly string[],
+  probes: Probes,
+): Promise<Outcome<Values<typeof commonOptions & T>>> {
+  const table = { ...commonOptions, ...options }
+  const words = await readFileWords(check, [{ table }], argv, openIniFiles(probes), synonyms)
+  if (!words.ok) return failure('malformed', `--call: ${words.text}`)
+  const parsed = parseCommand(table, [...words.value, ...argv])
+  return parsed.ok ? success(parsed.values) : failure('malformed', `--call: ${parsed.problem}`)
+}

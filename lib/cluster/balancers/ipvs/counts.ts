@@ -1,0 +1,62 @@
+/** The list of connections is also a log of the last minute: it shows when each one has ended, and which got no answer. */
+import { keyOfServer, type Stretch } from '@lvs/checks/balancers'
+import type { Entry, PoolEntries } from './entries.ts'
+
+/** A client answers a SYN-ACK at once. After so many seconds it has not got one. */
+const patience: number = 3
+const borders: readonly number[] = [0, patience, 6, 10, 15, 20, 25, 30, 35, 40, 45, 50, 55, 60]
+/** Two looks of the monitoring host send so many connections to each real server. */
+export const ownConnections: number = 4
+
+/**
+ * The stretches of each real server. An idle virtual server has none.
+ * @param isWhole a sample rarely contains a client twice
+ */
+export function countConnections(pools: readonly PoolEntries[], isWhole: boolean): Map<string, Stretch[]> {
+  const counted = pools.flatMap(({ key, isPinned, reach, servers }) => {
+    const answered: Entry[] = servers.flatMap(({ entries }) => entries.filter(each => !isUnanswered(each)))
+    if (answered.filter(({ age }) => age < reach).length <= ownConnections * servers.length) return []
+    const hasUnanswered: boolean = servers.some(({ entries }) => entries.some(isUnanswered))
+    // With lc and wlc, all the forged addresses of a short flood may reach the same server.
+    const clients = new Set(hasUnanswered ? answered.map(({ client }) => client) : [])
+    const isClient = ({ client }: Entry): boolean => clients.has(client) || !(isWhole || isPinned)
+    const ages: number[] = hasUnanswered ? listBorders(reach) : [0, reach]
+    return servers.map(({ endpoint, entries }): [string, Stretch[]] => {
+      const unanswered: Entry[] = entries.filter(each => isUnanswered(each) && isClient(each))
+      const own: Entry[] = entries.filter(each => !isUnanswered(each))
+      const lost: Entry[] = isPinned ? keepNewestOfEachClient(unanswered) : unanswered
+      return [keyOfServer(key, endpoint), listStretches(own, lost, ages)]
+    })
+  })
+  return new Map(counted)
+}
+
+export function listBorders(reach: number): number[] {
+  return [...borders.filter(each => each < reach), reach]
+}
+
+export function isUnanswered({ state }: Pick<Entry, 'state'>): boolean {
+  return state === 'SYN_RECV'
+}
+
+function keepNewestOfEachClient(entries: readonly Entry[]): Entry[] {
+  const oldestFirst: Entry[] = entries.toSorted((one, other) => other.age - one.age)
+  return [...new Map(oldestFirst.map(each => [each.client, each])).values()]
+}
+
+export function listStretches(
+  answered: readonly Entry[],
+  unanswered: readonly Entry[],
+  ages: readonly number[],
+): Stretch[] {
+  return ages.slice(1).flatMap((begin, at): Stretch | [] => {
+    const age: number = ages[at] ?? 0
+    const count = (all: readonly Entry[]): number =>
+      all.filter(each => each.age >= age && each.age < begin).length
+    const failed: number = count(unanswered)
+    // These may still get an answer. Without them, the others would look like the end of a fault.
+    if (failed > 0 && age < patience) return []
+    const failure: Stretch['failure'] = failed > 0 ? { kind: 'no connection' } : undefined
+    return { age, seconds: begin - age, requests: count(answered) + failed, failed, failure }
+  })
+}

@@ -1,0 +1,92 @@
+/** Sorts the list of connections by the virtual servers and real servers of the table. */
+import { formatEndpoint, formatService } from '@lvs/checks/core'
+import {
+  type Connection,
+  findScheduler,
+  findTimes,
+  formatPlace,
+  keyOf,
+  type TableServer,
+  type TableService,
+} from '@lvs/checks/parsers'
+
+/** A TCP connection. Its client stays on this host. */
+export interface Entry extends Pick<Connection, 'client' | 'state'> {
+  readonly id: string
+  /** Seconds since its last packet. */
+  readonly age: number
+}
+
+export interface ServerEntries {
+  readonly endpoint: string
+  /** IPVS also sees its answers. */
+  readonly isNat: boolean
+  /** It has weight 0. */
+  readonly isDrained: boolean
+  readonly entries: readonly Entry[]
+}
+
+export interface PoolEntries {
+  /** As formatService() writes it. */
+  readonly key: string
+  /** Each client stays with one real server, so the habits of one client say nothing about that server. */
+  readonly isPinned: boolean
+  /** The list contains the connections that have ended within so many seconds. */
+  readonly reach: number
+  readonly servers: readonly ServerEntries[]
+}
+
+/** The kernel keeps an unanswered connection for so many seconds. */
+const longestReach: number = 60
+
+export function hasEnded({ state }: Entry): boolean {
+  return state !== 'ESTABLISHED' && state !== 'SYN_RECV'
+}
+
+/** Only the virtual servers that have a connection. */
+export function sortEntries(
+  services: readonly TableService[],
+  connections: readonly Connection[],
+  times: ReadonlyMap<string, number> = findTimes(connections),
+): PoolEntries[] {
+  const findServer = indexServers(services)
+  const places = new Map<string, TableServer | undefined>()
+  const byServer = Map.groupBy(connections, each =>
+    places.getOrInsertComputed(each.virtual + each.server + each.serverPort, () => findServer(each)),
+  )
+  const toEntry = (connection: Connection): Entry => {
+    const { client, state, left } = connection
+    return { id: keyOf(connection), client, state, age: Math.max(0, (times.get(state) ?? left) - left) }
+  }
+  return services
+    .filter(({ servers }) => servers.some(each => byServer.has(each)))
+    .map(({ service, scheduler, persistence, servers }) => ({
+      key: formatService(service),
+      isPinned:
+        persistence !== undefined ||
+        findScheduler(scheduler).hashes !== undefined ||
+        scheduler.startsWith('lblc'),
+      reach: Math.max(1, Math.min(longestReach, times.get('FIN_WAIT') ?? longestReach)),
+      servers: servers.map(each => ({
+        endpoint: formatEndpoint(each.address, each.port),
+        isNat: each.forward === 'NAT',
+        isDrained: each.weight === 0,
+        entries: byServer.get(each)?.map(toEntry) ?? [],
+      })),
+    }))
+}
+
+/** An entry does not show its firewall mark. It belongs to no server if several marks fit. */
+function indexServers(services: readonly TableService[]): (each: Connection) => TableServer | undefined {
+  const byKey = new Map(services.map(({ service, servers }) => [formatService(service), servers]))
+  const marked = services.flatMap(({ service, servers }) => (service.kind === 'fwmark' ? servers : []))
+  return ({ virtual, server, serverPort }) => {
+    const key: string = `TCP ${formatPlace(virtual)}`
+    const address: string = formatPlace(server)
+    const all = byKey.get(key) ?? byKey.get(key.replace(/\d+$/, '0')) ?? marked
+    const own: TableServer[] = all.filter(each => each.address === address)
+    const exact: TableServer[] = own.filter(({ port }) => port === Number.parseInt(serverPort, 16))
+    const [only, other] = exact.length > 0 ? exact : own
+    return other === undefined ? only : undefined
+  }
+}

@@ -1,0 +1,190 @@
+/**
+ * How long the connections of each real server last, and how they end. Keep-alive and websockets last long too, and
+ * many clients end with a reset. So only a difference between siblings is worth a measurement.
+ */
+import {
+  diverge,
+  fewestFailures,
+  keyOfServer,
+  roundSeconds,
+  type Stretch,
+  slowMs,
+} from '@lvs/checks/balancers'
+import { type Entry, hasEnded, type PoolEntries, type ServerEntries } from './entries.ts'
+
+/** One reading of the list. They are about a second apart. */
+export interface Glimpse {
+  /** Since the first one. */
+  readonly seconds: number
+  readonly pool: PoolEntries
+}
+
+/** What has become of a connection. `open`: it is too young to tell. */
+interface Fate {
+  readonly client: string
+  readonly kind: 'quick' | 'long' | 'reset' | 'open'
+  readonly seconds: number
+  /** The first reading lacks it. */
+  readonly isNew: boolean
+}
+
+interface ServerFates {
+  readonly endpoint: string
+  readonly fates: readonly Fate[]
+}
+
+/** Seconds. The list is only exact to one. */
+const longSeconds: number = (2 * slowMs) / 1000
+/** The kernel keeps a connection for so many seconds after its reset. */
+const recentSeconds: number = 10
+/** Of the connections of an odd server. Its siblings have at most a quarter of its share. */
+const leastShares = { long: 1 / 3, reset: 0.8 } as const
+const factor: number = 4
+/** Chance explains so much evidence about once in 500 times. A known fault needs less. */
+const evidence = { ofNew: 7.5, ofKnown: 4 }
+/** With fewer, a watch of some seconds could prove nothing. */
+const fewest = { open: 3, ofSiblings: 6, newAndLong: 2, quick: 3 }
+
+/** From one reading. By Little's law, connections last over a second if more are open than end in a second. */
+export function isSuspicious({ servers, isPinned }: PoolEntries): boolean {
+  const loads = selectUsed(servers).map(({ entries, isNat }) => {
+    const recent: Entry[] = entries.filter(({ age }) => age < recentSeconds)
+    const open: Entry[] = recent.filter(({ state }) => state === 'ESTABLISHED')
+    return {
+      open: open.length,
+      waiting: isPinned ? new Set(open.map(({ client }) => client)).size : open.length,
+      ended: recent.filter(hasEnded).length,
+      reset: isNat ? recent.filter(({ state }) => state === 'CLOSE').length : 0,
+    }
+  })
+  const sum = (key: 'open' | 'ended' | 'reset'): number => loads.reduce((all, each) => all + each[key], 0)
+  const all = { open: sum('open'), ended: sum('ended'), reset: sum('reset') }
+  return loads.some(({ open, waiting, ended, reset }) => {
+    const ofSiblings: number = all.ended - ended
+    if (ofSiblings < fewest.ofSiblings) return false
+    const expected: number = ((all.open - open) * ended) / ofSiblings
+    const least: number = Math.max(ended / recentSeconds, fewest.open + factor * expected)
+    const isSlow: boolean = waiting >= fewest.open && open >= least
+    const share: number = Math.max(leastShares.reset / 2, (factor * (all.reset - reset)) / ofSiblings)
+    return isSlow || (reset >= fewestFailures && reset / ended >= share)
+  })
+}
+
+/**
+ * `alike`: enough connections show no difference. Otherwise one stretch for each server, or undefined if it is too early to tell.
+ * @param glimpses of one virtual server, the oldest first
+ * @param isKnown the last look has found a difference
+ */
+export function compareLifetimes(
+  glimpses: readonly Glimpse[],
+  isKnown: boolean,
+): ReadonlyMap<string, Stretch[]> | 'alike' | undefined {
+  const last: Glimpse | undefined = glimpses.at(-1)
+  if (last === undefined) return undefined
+  const { key, servers, isPinned } = last.pool
+  const all: ServerFates[] = selectUsed(servers).map(server => {
+    const fates: Fate[] = listFates(server, glimpses)
+    return { endpoint: server.endpoint, fates: isPinned ? keepUsualOfEachClient(fates) : fates }
+  })
+  const needed: number = isKnown ? evidence.ofKnown : evidence.ofNew
+  const [slow, resetting] = [findOdd(all, 'long', needed), findOdd(all, 'reset', needed)]
+  if (slow.size + resetting.size === 0) return all.every(isPlain) ? 'alike' : undefined
+  const describe = (server: ServerFates): Stretch => {
+    const decided: Fate[] = selectDecided(server.fates)
+    const failed: number = resetting.has(server) ? count(decided, 'reset') : 0
+    return {
+      age: 0,
+      seconds: roundSeconds(last.seconds),
+      requests: decided.length,
+      failed,
+      failure: failed > 0 ? { kind: 'broken off' } : undefined,
+      ms: slow.has(server) ? measureLong(decided) : measureQuick(decided),
+    }
+  }
+  return new Map(all.map(each => [keyOfServer(key, each.endpoint), [describe(each)]]))
+}
+
+function selectUsed(servers: readonly ServerEntries[]): ServerEntries[] {
+  return servers.filter(({ isDrained }) => !isDrained)
+}
+
+/** Of the connections that have begun or ended between the readings. A server that was just added has no older ones. */
+function listFates({ endpoint, isNat }: ServerEntries, glimpses: readonly Glimpse[]): Fate[] {
+  const sightings = glimpses.flatMap(({ seconds, pool }, at) => {
+    const entries = pool.servers.find(each => each.endpoint === endpoint)?.entries ?? []
+    return entries.map(entry => ({ entry, seconds, at }))
+  })
+  return [...Map.groupBy(sightings, ({ entry }) => entry.id).values()].flatMap((own): Fate | [] => {
+    const open = own.filter(({ entry }) => entry.state === 'ESTABLISHED')
+    const end = own.find(({ entry }) => hasEnded(entry))
+    const [first] = own
+    const last = end ?? open.at(-1)
+    if (first === undefined || last === undefined) return []
+    // A long list is cut at another place each time, so an old entry may appear.
+    const isNew: boolean = first.at > 0 && first.entry.age <= first.seconds + 1
+    if (!isNew && (end === undefined || end === first)) return []
+    const who = { client: first.entry.client, isNew }
+    const began: number = first.seconds - first.entry.age
+    const seconds: number = open.length === 0 ? 0 : last.seconds - (end?.entry.age ?? 0) - began
+    if (Math.round(seconds) >= longSeconds) return { ...who, kind: 'long', seconds }
+    const kind = end === undefined ? 'open' : isNat && end.entry.state === 'CLOSE' ? 'reset' : 'quick'
+    // The chance that a reading meets a short connection is its time.
+    return { ...who, kind, seconds: open.length }
+  })
+}
+
+function keepUsualOfEachClient(fates: readonly Fate[]): Fate[] {
+  return [...Map.groupBy(fates, ({ client }) => client).values()].flatMap(own => {
+    const decided: Fate[] = selectDecided(own)
+    const kinds = Map.groupBy(decided.length > 0 ? decided : own, ({ kind }) => kind)
+    return [...kinds.values()].toSorted((one, other) => other.length - one.length)[0]?.at(-1) ?? []
+  })
+}
+
+function selectDecided(fates: readonly Fate[]): Fate[] {
+  return fates.filter(({ kind }) => kind !== 'open')
+}
+
+function count(fates: readonly Fate[], kind: Fate['kind']): number {
+  return fates.filter(each => each.kind === kind).length
+}
+
+function findOdd(all: readonly ServerFates[], kind: 'long' | 'reset', needed: number): Set<ServerFates> {
+  const measure = (fates: readonly Fate[]): { readonly size: number; readonly share: number } => {
+    const size: number = selectDecided(fates).length
+    return { size, share: count(fates, kind) / size }
+  }
+  const { suspects = [], siblings = [] } = Object.groupBy(all, ({ fates }) =>
+    measure(fates).share >= leastShares[kind] ? 'suspects' : 'siblings',
+  )
+  const ofSiblings: Fate[] = siblings.flatMap(({ fates }) => fates)
+  const rest = measure(ofSiblings)
+  const isOdd = ({ fates }: ServerFates): boolean => {
+    const own = measure(fates)
+    if (Math.min(own.size, rest.size) < fewestFailures || own.share < factor * rest.share) return false
+    // A restart of its application ends many old connections at once.
+    if (fates.filter(each => each.isNew && each.kind === kind).length < fewest.newAndLong) return false
+    const { share } = measure([...fates, ...ofSiblings])
+    return own.size * diverge(own.share, share) + rest.size * diverge(rest.share, share) >= needed
+  }
+  return new Set(suspects.filter(isOdd))
+}
+
+/** It would not be odd even if all its young connections lasted. Clients that wait in step may all be silent for seconds. */
+function isPlain({ fates }: ServerFates): boolean {
+  return count(fates, 'quick') >= Math.max(fewest.quick, fates.length * (1 - leastShares.long / 2))
+}
+
+/** A connection that is still open only shows its least time. */
+function measureLong(fates: readonly Fate[]): number {
+  const long: Fate[] = fates.filter(({ kind }) => kind === 'long')
+  const old: Fate[] = long.filter(({ isNew }) => !isNew)
+  const times = Float64Array.from(old.length > 0 ? old : long, ({ seconds }) => seconds).sort()
+  return 1000 * Math.round(times[Math.floor(times.length / 2)] ?? 0)
+}
+
+function measureQuick(fates: readonly Fate[]): number | undefined {
+  const quick: Fate[] = fates.filter(({ kind }) => kind === 'quick')
+  if (quick.length === 0 || quick.length < fates.length * (1 - leastShares.long)) return undefined
+  return Math.round((1000 * quick.reduce((sum, { seconds }) => sum + seconds, 0)) / quick.length)
+}

@@ -1,0 +1,62 @@
+/** The IPVS table as settings. */
+import { formatEndpoint, formatService, type Setting, shortenKey } from '@lvs/checks/core'
+import type { TableServer, TableService, Timeouts } from '@lvs/checks/parsers'
+
+/** Health checks change these too. */
+export const ofHealth = { server: 'real server', weight: 'weight' } as const
+
+/** @param ticks those of a second in a persistence timeout, if that is known */
+export function listTableSettings(
+  services: readonly TableService[],
+  ticks: number | undefined,
+  timeouts: Timeouts | undefined,
+): Setting[] {
+  return [
+    ...services.map(each => describeService(each, ticks)).sort(byValue),
+    ...listKnown({
+      'tcp timeout': timeouts?.tcp,
+      'tcpfin timeout': timeouts?.tcpfin,
+      'udp timeout': timeouts?.udp,
+    }),
+  ]
+}
+
+function describeService(own: TableService, ticks: number | undefined): Setting {
+  const { service, scheduler, flags, onePacket, persistence, servers } = own
+  const value: string = shortenKey(formatService(service))
+  const settings: Setting[] = listKnown({
+    scheduler,
+    'scheduler flags': flags && (flags.join() || 'none'),
+    'one-packet scheduling': onePacket,
+    persistence: persistence !== undefined,
+    'persistence timeout': persistence && ticks && Math.round(persistence.timeout / ticks),
+    'persistence netmask': persistence?.granularity,
+  })
+  const block: Setting[] = [...settings, ...servers.map(describeServer).sort(byValue)]
+  return { name: 'virtual server', value, label: value, block, isItem: true }
+}
+
+function describeServer({ address, port, forward, tunnel, weight, upper, lower }: TableServer): Setting {
+  const block: Setting[] = listKnown({
+    'forwarding method': forward,
+    tunnel: tunnel && Object.values(tunnel).join(' ').trim(),
+    [ofHealth.weight]: weight,
+    'upper threshold': upper,
+    'lower threshold': lower,
+  })
+  return { name: ofHealth.server, value: formatEndpoint(address, port), block, isItem: true }
+}
+
+/** Each source of the table shows other details. */
+function listKnown(values: Readonly<Record<string, string | number | boolean | undefined>>): Setting[] {
+  return Object.entries(values).flatMap(([name, value]) =>
+    value === undefined
+      ? []
+      : { name, value: value === true ? 'on' : value === false ? 'off' : `${value}`, isOptional: true },
+  )
+}
+
+/** The kernel lists a real server first if it has just come back. */
+function byValue(one: Setting, other: Setting): number {
+  return one.value < other.value ? -1 : 1
+}

@@ -1,0 +1,128 @@
+/** A virtual server is the simple case of the tree: one website without a name, and one pool. */
+
+import type { Pool, Server, Traffic } from '@lvs/checks/balancers'
+import { formatEndpoint } from '@lvs/checks/core'
+import type { DirectResult } from '@lvs/checks/facts'
+import { type Forwarded, findAskedRole } from '@lvs/checks/parsers'
+import type { TableRow } from '@lvs/checks/simulation'
+
+/** A real_server or a sorry_server of keepalived.conf. */
+interface Configured {
+  readonly address: string
+  readonly port: number
+  readonly method: string
+  readonly weight?: number | undefined
+  readonly isSorry?: true | undefined
+  readonly checks?: readonly { readonly page?: { readonly path: string } | undefined }[] | undefined
+}
+
+/** All that is known about one virtual server on one director. */
+export interface VirtualServerFacts {
+  readonly key: string
+  /** undefined if the configuration lacks the virtual server, or is unknown. */
+  readonly scheduler: string | undefined
+  readonly configured: readonly Configured[]
+  /** undefined if the table is unknown. */
+  readonly row: TableRow | 'missing' | undefined
+  readonly hasEntries?: boolean
+  /** In the order of the row. An empty list: none of them has an established connection. */
+  readonly open?: readonly number[] | undefined
+  readonly totals?: readonly (number | null)[] | undefined
+  readonly forwarded?: Forwarded | undefined
+  /** Its health check shows that this endpoint works, but has another role. */
+  hasOtherRole(endpoint: string): boolean
+  findDirect(server: Pick<Configured, 'address' | 'port'>): DirectResult | undefined
+  findTraffic?(endpoint: string): readonly Traffic[] | undefined
+  nameOf(address: string): string
+}
+
+export function readVirtualServer(facts: VirtualServerFacts): Pool {
+  const { key, scheduler, configured, forwarded } = facts
+  const row: TableRow | undefined = facts.row === 'missing' ? undefined : facts.row
+  const entries = row?.servers ?? []
+  const places = new Map(entries.map(([address, port], at) => [formatEndpoint(address, port), at]))
+  const byEndpoint = Map.groupBy(configured, ({ address, port }) => formatEndpoint(address, port))
+  const needs = findNeed(configured)
+  const own: Server[] = configured.map(server => {
+    const endpoint: string = formatEndpoint(server.address, server.port)
+    const same: readonly Configured[] = byEndpoint.get(endpoint) ?? []
+    // A sorry server may share its entry with a real server. Only one of them has it.
+    const isOfOther =
+      same.length > 1 && same.some(each => each.isSorry) && server.isSorry !== row?.hasSorryTwin
+    return readServer(server, isOfOther ? undefined : places.get(endpoint), needs, facts)
+  })
+  // Without a configuration, nothing shows which real servers are expected.
+  const isStray = scheduler !== undefined || configured.length > 0 || undefined
+  const others: Server[] = entries.flatMap(([address, port, method], at) =>
+    byEndpoint.has(formatEndpoint(address, port))
+      ? []
+      : { ...readServer({ address, port, method }, at, needs, facts), isStray },
+  )
+  const methods = new Set(
+    entries.length > 0 ? entries.map(each => each[2]) : configured.map(each => each.method),
+  )
+  return {
+    name: '',
+    services: [key],
+    servers: [...own, ...others],
+    needs,
+    settings: `${row?.scheduler ?? scheduler ?? ''} ${[...methods].join('+')}`.trim(),
+    isMissing: (facts.row === 'missing' && scheduler !== undefined) || undefined,
+    forwarded,
+  }
+}
+
+/** Only a role that the health checks of all real servers ask for. */
+function findNeed(configured: readonly Configured[]): Pool['needs'] {
+  const [only = 'any', other] = new Set(
+    configured.flatMap(({ isSorry, checks = [] }) =>
+      isSorry ? [] : (checks.map(({ page }) => page && findAskedRole(page.path)).find(Boolean) ?? 'any'),
+    ),
+  )
+  return other === undefined ? only : 'any'
+}
+
+/** @param at its place in the row */
+function readServer(
+  server: Configured,
+  at: number | undefined,
+  needs: Pool['needs'],
+  { row, hasEntries, open, totals, hasOtherRole, findDirect, findTraffic, nameOf }: VirtualServerFacts,
+): Server {
+  const { address, port, isSorry, checks } = server
+  const [, , , weight, entries] =
+    (typeof row === 'object' && at !== undefined ? row.servers[at] : undefined) ?? []
+  const endpoint: string = formatEndpoint(address, port)
+  const inUse = row === undefined ? 'unknown' : weight ? 'yes' : 'no'
+  const isOtherRole: boolean = inUse === 'no' && hasOtherRole(endpoint)
+  const passes: boolean = inUse === 'yes' && (checks?.length ?? 0) > 0
+  const answers: boolean | undefined = findDirect(server)?.answers
+  const alive = isOtherRole ? 'yes' : answers === false ? 'no' : answers || passes ? 'yes' : 'unknown'
+  const findRole = (): Server['role'] => {
+    if (needs === 'any' || isSorry) return 'none'
+    return passes ? needs : isOtherRole && needs === 'leader' ? 'follower' : 'unknown'
+  }
+  return {
+    name: nameOf(address),
+    host: nameOf(address),
+    address: endpoint,
+    inUse,
+    whyUnused: inUse !== 'no' ? undefined : isOtherRole ? 'other role' : explainUnused(server, weight),
+    alive,
+    defect: alive === 'no' ? { kind: 'direct request' } : undefined,
+    role: findRole(),
+    isBackup: isSorry,
+    isUnchecked: checks?.length === 0 || undefined,
+    weight,
+    configuredWeight: server.weight,
+    entries: hasEntries ? entries : undefined,
+    connections: at === undefined ? undefined : open && (open.length === 0 ? 0 : open[at]),
+    total: at === undefined ? undefined : (totals?.[at] ?? undefined),
+    traffic: findTraffic?.(endpoint),
+  }
+}
+
+function explainUnused({ isSorry, weight }: Configured, inTable: number | undefined): Server['whyUnused'] {
+  if (isSorry) return 'backup'
+  return inTable === undefined ? 'missing' : weight === 0 ? 'spare' : 'weight 0'
+}

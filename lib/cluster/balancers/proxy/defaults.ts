@@ -1,0 +1,35 @@
+/** A proxy that chooses its pool by the name or the path of a request may answer each other request with an error. */
+
+import type { Entrance } from '@lvs/checks/balancers'
+import { groupAlike } from '@lvs/checks/core'
+
+/** A port at which a request for `/` without a name reaches no website. */
+export interface WithoutDefault {
+  /** undefined: each address. */
+  readonly address?: string | undefined
+  readonly port: number
+  /** A request with these reaches one. Without both, the port has no website. */
+  readonly name?: string | undefined
+  readonly path?: string | undefined
+}
+
+export function listWithoutDefault(entrances: readonly Entrance[]): WithoutDefault[] {
+  const byPort = groupAlike(entrances, ({ address, ports }) => `${address} ${ports}`)
+  return byPort.flatMap((same): WithoutDefault | [] => {
+    const [first] = same
+    if (first.ports[0] > 65_535 || same.some(({ gaps }) => gaps.length > 0)) return []
+    const place = { address: first.address, port: first.ports[0] }
+    const websites = same.flatMap(each => each.websites)
+    if (websites.length === 0) return place
+    const ways = websites.flatMap(({ names, routes, isDefault, access }) => {
+      if (access?.obstacle === 'no answer') return []
+      const isForAll: boolean = names.length === 0 || isDefault === true
+      const name: string | undefined = isForAll ? undefined : names.find(each => !each.includes('*'))
+      return isForAll || name !== undefined ? routes.map(route => ({ ...route, name })) : []
+    })
+    if (ways.some(({ name, path }) => name === undefined && path === undefined)) return []
+    const toPools = ways.filter(({ pool }) => pool !== undefined)
+    const best = toPools.find(({ path }) => path === undefined) ?? toPools[0] ?? ways[0]
+    return best === undefined ? [] : { ...place, name: best.name, path: best.path }
+  })
+}

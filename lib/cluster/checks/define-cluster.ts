@@ -1,0 +1,91 @@
+import { type Check, defineCheck, defineMode, parts } from '@lvs/checks/runtime'
+import { state, worst } from '@lvs/plugin'
+import { ignoreExpiring } from '#model/certificates.ts'
+import type { makeCluster } from '#model/cluster.ts'
+import type { gatherRelay } from '#relay/gather.ts'
+import { judgeRelay, passOutput } from '#relay/judge.ts'
+import { relayIdle, relayOptions, validateRelay } from '#relay/options.ts'
+import { clusterRules } from '#rules/cluster.ts'
+import type { Finding } from '#rules/findings.ts'
+import { clusterIdle, clusterOptions, validateCluster } from '#site/options/options.ts'
+import { recallMemory, storeMemory } from '#stored-memory.ts'
+import { judgeCertificates } from '#tell/certificates.ts'
+import type { judgeCluster } from '#tell/cluster-check.ts'
+import { listClusterLabels } from '#tell/labels.ts'
+import { judgeOverload } from '#tell/pager/hold.ts'
+import { judgeNumbered } from '#tell/pager/numbered.ts'
+import type { Snapshot } from '#wire/look.ts'
+import { withMemory } from '#wire/memory.ts'
+import { writeAnswer } from '#wire/write-answer.ts'
+
+/** The large parts of check_lvs_cluster. A smaller script of the binary loads them later, or lacks them. */
+export interface ClusterCode {
+  readonly makeCluster: typeof makeCluster
+  readonly judgeCluster: typeof judgeCluster
+  readonly gatherRelay: typeof gatherRelay
+}
+
+export const defineClusterCheck = (code: ClusterCode): Check =>
+  defineCheck({
+    name: 'check_lvs_cluster',
+    service: 'LVS CLUSTER',
+    summary: 'One alarm for a whole cluster: runs all other checks, and names the cause and its fix',
+    reads: ['site file', 'connections', 'ping'],
+    rules: clusterRules,
+    modes: [
+      defineMode({
+        options: clusterOptions,
+        positional: 'config',
+        examples: [
+          { argv: ['--site', 'shop.yaml'], about: 'On the monitoring host: the whole cluster.' },
+          { argv: ['--site', 'shop.yaml', '--about', 'clients'], about: 'Only alarm if clients are hurt.' },
+          { argv: ['lvs1', 'lvs2', '--ssh'], about: 'Without a site file, and without NRPE.' },
+        ],
+        validate: validateCluster,
+        idle: clusterIdle,
+        gather: async (options, probes, deadline) => {
+          const { gatherCluster } = await import('#gather.ts')
+          const memory: string | undefined = await recallMemory(options, probes)
+          const look: Snapshot = await gatherCluster(parts, withMemory(options, memory), probes, deadline)
+          return memory === undefined ? look : { ...look, memory }
+        },
+        isLight: ({ alarm }) => alarm !== undefined,
+        // Without its look, a dozen other services ask for themselves, and the queue only grows.
+        isUrgent: ({ about }) => about === 'clients',
+        judge: (look, given) => {
+          const options = withMemory(given, look.memory)
+          const { alarm, previous, state, certificates } = options
+          if (alarm !== undefined && previous !== undefined) return judgeNumbered(alarm, previous)
+          // The caller of --with only reads the answer, so a diagnosis would cost each director time in vain.
+          if (options.agent && options.with.length > 0) return judgeReports(look)
+          const states = new Map(state.map(each => [each.rule, each.state]))
+          const cluster = code.makeCluster(certificates === 'ignore' ? ignoreExpiring(look) : look, states)
+          return certificates === 'only' ? judgeCertificates(cluster) : code.judgeCluster(cluster, options)
+        },
+        listLabels: listClusterLabels,
+        judgeOverload,
+        store: storeMemory,
+        answer: (facts, { agent }) => (agent ? (facts.description ?? writeAnswer(facts)) : undefined),
+      }),
+      defineMode({
+        flag: 'relay',
+        summary: 'Runs one check on a director or a real server, by ssh or NRPE',
+        options: relayOptions,
+        examples: [
+          {
+            argv: ['--relay', '--on', 'lvs1', '--call', 'check_lvs_director'],
+            about: 'Run one check by ssh, as generated services do.',
+          },
+        ],
+        validate: validateRelay,
+        idle: relayIdle,
+        gather: (...given) => code.gatherRelay(parts, ...given),
+        judge: judgeRelay,
+        answer: passOutput,
+      }),
+    ],
+  })
+
+function judgeReports({ reports }: Snapshot): Finding {
+  return state(worst(reports.map(each => each.state)), 'the worst state of the checks')
+}

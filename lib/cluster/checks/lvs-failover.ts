@@ -1,0 +1,31 @@
+import { type Check, defineCheck, defineMode, parts } from '@lvs/checks/runtime'
+import { makeCluster } from '#model/cluster.ts'
+import { failoverRules } from '#rules/failover.ts'
+import { failoverIdle, failoverOptions, validateFailover } from '#site/options/failover-options.ts'
+import { judgeFailover } from '#tell/failover-check.ts'
+import { listFailoverLabels } from '#tell/labels.ts'
+
+/** check_lvs_failover: would clients still be served if one thing failed now? */
+export const check: Check = defineCheck({
+  name: 'check_lvs_failover',
+  service: 'LVS FAILOVER',
+  summary: 'Predicts whether clients would be served after each single failure',
+  reads: ['site file', 'connections', 'ping'],
+  rules: failoverRules,
+  modes: [
+    defineMode({
+      options: failoverOptions,
+      positional: 'config',
+      examples: [
+        { argv: ['--site', 'shop.yaml'], about: 'On the monitoring host: the whole cluster.' },
+        { argv: ['--site', 'shop.yaml', '--planned', 'lvs2'], about: 'While lvs2 is in maintenance.' },
+        { argv: ['lvs1', 'lvs2', '--ssh'], about: 'Without a site file, and without NRPE.' },
+      ],
+      validate: validateFailover,
+      idle: failoverIdle,
+      gather: async (...given) => (await import('#gather.ts')).gatherFailover(parts, ...given),
+      listLabels: listFailoverLabels,
+      judge: look => judgeFailover(makeCluster(look)),
+    }),
+  ],
+})

@@ -1,0 +1,126 @@
+import { fix, formatTime, namesOf, unique } from '@lvs/checks/core'
+import { parseCommand } from '@lvs/checks/runtime'
+import { exitCodes } from '@lvs/plugin'
+import { asksFor, commonOptions, defaultsOf, type Result, renderLine } from '@lvs/plugin/runner'
+import { advise, joinWords, quote } from '@lvs/plugin/text'
+import { type Cluster, makeCluster } from '#model/cluster.ts'
+import { joinMoment } from '#site/options/moment.ts'
+import { type ClusterOptions, clusterOptions } from '#site/options/options.ts'
+import { Refusal } from '#site/options/refusal.ts'
+import { expandWords } from '#site/options/typed-words.ts'
+import type { SavedLook } from '#wire/saved-look.ts'
+import { type Asking, takeLooks } from '../status/answer.ts'
+import { loadLooks, spellRefusal } from '../status/from.ts'
+import { withProgress } from '../status/progress.ts'
+import { listSiteFiles } from '../status/site-files.ts'
+import { compareHosts, compareWithDisk, compareWithLook, compareWithTime, type Diff } from './compare.ts'
+import { type DiffOptions, diffHelp, diffOptions } from './options.ts'
+import { renderJson, renderText } from './output.ts'
+
+/** `lvs-checks diff`: the whole comparison of some hosts, or of each host with its past. */
+export async function runDiff(
+  words: readonly string[],
+  signal: AbortSignal,
+  program: Asking,
+): Promise<Result> {
+  if (asksFor(diffOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: diffHelp() }
+  try {
+    const parsed = parseCommand(diffOptions, joinMoment(joinMoment(words), '--since'), 'config')
+    if (!parsed.ok) throw new Refusal(parsed.problem)
+    const all: Diff[] = await listDiffs(parsed.values, signal, program)
+    return parsed.values.output === 'json' ? renderJson(all) : renderText(all)
+  } catch (error) {
+    return { exitCode: exitCodes.UNKNOWN, stdout: renderLine('LVS DIFF', 'UNKNOWN', spellRefusal(error)) }
+  }
+}
+
+/** @throws Refusal */
+async function listDiffs(values: DiffOptions, signal: AbortSignal, program: Asking): Promise<Diff[]> {
+  const { since, from, at, all } = values
+  if (from.length > 2) throw new Refusal('--from takes at most two files')
+  if (from.length === 2 && since !== undefined) throw new Refusal('use either --since or a second --from')
+  const { options, names } = await separateNames(values, program)
+  const load = async (file: string | undefined): Promise<Cluster[]> =>
+    toClusters(
+      (await loadLooks({ from: file, at }, options, program, Date.now())) ??
+        (await withProgress(values.output, progress => takeLooks(options, signal, { ...program, progress }))),
+      names,
+    )
+  const earlier: Cluster[] | undefined = from.length === 2 ? await load(from[0]) : undefined
+  const clusters: Cluster[] = await load(from.at(-1))
+  if (signal.aborted) throw new Refusal('lvs-checks diff was stopped before it finished')
+  return clusters.flatMap(cluster => {
+    const named: string[] = names.flatMap(each => findHost(each, cluster) ?? [])
+    const directors: string[] = namesOf(cluster.directors)
+    const usual: string[] = cluster.isOneHost
+      ? [cluster.name]
+      : (since ?? earlier)
+        ? listHosts(cluster)
+        : directors
+    const hosts: string[] = unique(named.length > 0 ? named : usual)
+    const ofDisk: Diff[] = hosts.map(host => compareWithDisk(host, cluster))
+    if (earlier !== undefined) {
+      const old: Cluster | undefined = earlier.find(({ name }) => name === cluster.name)
+      if (old === undefined)
+        throw new Refusal(`the first look does not have the cluster ${quote(cluster.name)}`)
+      return [...hosts.map(host => compareWithLook(host, old, cluster, all)), ...ofDisk]
+    }
+    if (since !== undefined) {
+      const time: number = since(cluster.ended)
+      if (time > cluster.ended)
+        throw new Refusal(`--since: this time is after the look of ${formatTime(cluster.ended)}`)
+      return [...hosts.map(host => compareWithTime(host, time, cluster, all)), ...ofDisk]
+    }
+    if (hosts.length < 2 && clusters.length === 1) throw new Refusal('name two hosts, or use --since TIME')
+    return [...compareHosts(hosts, cluster, all), ...ofDisk]
+  })
+}
+
+/** If the cluster is known without them, the words choose among its hosts. Otherwise they are its directors. */
+async function separateNames(
+  values: DiffOptions,
+  { siteFolder, probes }: Asking,
+): Promise<{ options: ClusterOptions; names: readonly string[] }> {
+  const { site, from, at, ssh, config } = values
+  const { files = [], hosts = [] } = Object.groupBy(config, word =>
+    /\.ya?ml$/.test(word) ? 'files' : 'hosts',
+  )
+  const usual = await listSiteFiles(siteFolder, probes)
+  const isKnown: boolean =
+    (site ?? files[0] ?? from[0] ?? at) !== undefined || (!ssh && usual.ok && usual.value.length > 0)
+  const given = await expandWords({ ...values, config: isKnown ? files : config }, probes)
+  const options = {
+    ...defaultsOf({ ...commonOptions, ...clusterOptions }),
+    ...given,
+    since: undefined,
+    help: undefined,
+  }
+  return { options, names: isKnown ? hosts : [] }
+}
+
+/** Those that have all these hosts. @throws Refusal */
+function toClusters(found: SavedLook | string, names: readonly string[]): Cluster[] {
+  if (typeof found === 'string') throw new Refusal(found)
+  const all: Cluster[] = [found.look, ...(found.others ?? [])].map(look => makeCluster(look))
+  if (all.some(({ isOneHost, settings }) => isOneHost && settings.listHosts().length === 0))
+    throw new Refusal('one host alone has nothing to compare', [
+      fix('Use --site FILE, or name the directors', 'lvs-checks diff lvs1 lvs2 --ssh'),
+    ])
+  const chosen: Cluster[] = all.filter(cluster => names.every(name => findHost(name, cluster)))
+  const failure = (chosen.length > 0 ? chosen : all).find(each => each.failure)?.failure
+  if (failure !== undefined) throw new Refusal(failure.text, failure.actions)
+  if (chosen.length > 0) return chosen
+  const stranger: string | undefined = names.find(name => !all.some(cluster => findHost(name, cluster)))
+  if (stranger === undefined) throw new Refusal(`${joinWords(names)} belong to different clusters`)
+  throw new Refusal(`unknown host ${quote(stranger)}, ${advise(stranger, all.flatMap(listHosts))}`)
+}
+
+function listHosts({ directors, realServers }: Cluster): string[] {
+  return [...directors, ...realServers].map(({ name }) => name)
+}
+
+function findHost(word: string, { directors, realServers }: Cluster): string | undefined {
+  return [...directors, ...realServers].find(
+    ({ name, addresses }) => name === word || addresses.includes(word),
+  )?.name
+}

@@ -1,0 +1,92 @@
+/** The comparisons that `lvs-checks diff` prints. */
+
+import { formatTime } from '@lvs/checks/core'
+import type { Cluster } from '#model/cluster.ts'
+import { sumChanges } from '#model/settings/changes.ts'
+import type { Comparison } from '#model/settings/settings.ts'
+import type { Change, SectionDifference } from '#wire/settings/pack.ts'
+
+export interface Diff extends Comparison {
+  readonly cluster: Cluster
+  /** What `host` is compared with. */
+  readonly with: 'host' | 'past' | 'disk'
+  readonly host: string
+  /** The host that has the values `before`. */
+  readonly other?: string
+  readonly differences: readonly (SectionDifference & Partial<Change>)[]
+}
+
+/** The first host with each other one. */
+export function compareHosts(
+  [other = '', ...hosts]: readonly string[],
+  cluster: Cluster,
+  showsAll: boolean,
+): Diff[] {
+  const { settings } = cluster
+  return hosts.map(host => {
+    const silent = [other, host].flatMap(each => findSilence(each, cluster))
+    const isKnown: boolean = [other, host].every(each => settings.of(each).sections.length > 0)
+    const found: Comparison = isKnown
+      ? settings[showsAll ? 'compareAll' : 'compare'](settings.of(other), settings.of(host))
+      : nothing
+    return { ...found, cluster, with: 'host', host, other, gaps: [...silent, ...found.gaps] }
+  })
+}
+
+const nothing: Comparison = { differences: [], compared: [], gaps: [] }
+
+export function compareWithTime(host: string, time: number, cluster: Cluster, showsAll: boolean): Diff {
+  const { settings, ended } = cluster
+  const { since = ended, changes = [], all = [] } = settings.readJournal(host) ?? {}
+  const isNew = ({ until }: Change): boolean => until > time
+  const uncovered = settings.listUncovered(host, time)
+  const compared: string[] = settings
+    .of(host)
+    .sections.flatMap(each => (uncovered.includes(each) ? [] : each.name))
+  const gaps = uncovered.map(({ name, gap = 'only later looks have seen that' }) => ({
+    host,
+    section: name,
+    reason: gap,
+  }))
+  const silent: Comparison['gaps'] = findSilence(host, cluster)
+  const early = {
+    host,
+    section: `changes before ${formatTime(since, ended)}`,
+    reason: 'the monitoring host has no record of them',
+  }
+  return {
+    ...{ cluster, with: 'past', host, compared },
+    differences: showsAll ? all.filter(isNew) : sumChanges(changes.filter(isNew)),
+    gaps: [...silent, ...(since > time && silent.length === 0 ? [early] : []), ...gaps],
+  }
+}
+
+export function compareWithLook(host: string, earlier: Cluster, cluster: Cluster, showsAll: boolean): Diff {
+  const silent = [earlier, cluster].flatMap(each => findSilence(host, each)).slice(0, 1)
+  const found =
+    silent.length > 0
+      ? { ...nothing, gaps: silent }
+      : cluster.settings[showsAll ? 'compareAll' : 'compare'](
+          earlier.settings.of(host),
+          cluster.settings.of(host),
+        )
+  return { ...found, cluster, with: 'past', host }
+}
+
+export function compareWithDisk(host: string, cluster: Cluster): Diff {
+  return { ...cluster.settings.comparePending(host), cluster, with: 'disk', host }
+}
+
+function findSilence(host: string, { settings, directors, realServers, ended }: Cluster): Comparison['gaps'] {
+  if (settings.hasSent(host)) return []
+  const answers = [...directors, ...realServers].find(({ name }) => name === host)?.agent.or(undefined)
+  const seen: number | undefined = settings.of(host).sections[0]?.seen
+  const reason: string = answers
+    ? 'its agent has sent none. That needs version 0.12.0 or later'
+    : answers === false
+      ? 'its agent has not answered. lvs-checks status shows why'
+      : 'no agent was asked there'
+  return [
+    { host, section: seen === undefined ? 'settings' : `settings after ${formatTime(seen, ended)}`, reason },
+  ]
+}

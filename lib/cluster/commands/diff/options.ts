@@ -1,0 +1,74 @@
+import { version } from '@lvs/checks/runtime'
+import { choice, duration, file, flag, type Kind, many, single, type Values, withDefault } from '@lvs/plugin'
+import { renderSections } from '@lvs/plugin/runner'
+import { directorsOptions } from '#site/options/directors-options.ts'
+import { moment } from '#site/options/moment.ts'
+import { statusOptions } from '#site/options/options.ts'
+
+/** It finds its time from that of a look. */
+const start: Kind<(now: number) => number> = {
+  placeholder: 'TIME',
+  expected: "a time such as 03:12, 'yesterday 23:50' or '2026-12-28 23:50', or an age such as 3h, at most 7d",
+  example: '3h',
+  advise: text => moment.advise?.(text),
+  parse(text) {
+    const seconds: number | undefined = duration.parse(text)
+    if (seconds !== undefined) return now => now - seconds * 1000
+    const findSpan = moment.parse(text)
+    return findSpan && (now => findSpan(now).from)
+  },
+}
+
+export const diffOptions = {
+  ...directorsOptions,
+  config: {
+    ...directorsOptions.config,
+    help: 'A director or a real server of a site file, or of a saved look. Otherwise a director, as for status. --config itself can be omitted.',
+  },
+  since: single(start, {
+    help: "Compare each host with itself at this time: 3h, 03:12, 'yesterday 23:50' or '2026-12-28 23:50'.",
+    section: 'Cluster',
+  }),
+  from: many(file, {
+    help: 'Ask no host, but use this saved look. With two files, compare each host of the first with itself in the second.',
+    section: 'Cluster',
+  }),
+  all: flag({
+    help: 'Also show derived values, and what each host has for itself, such as its addresses. With --since, also changes that were undone.',
+    section: 'Output',
+    since: '0.13.0',
+  }),
+  at: { ...statusOptions.at, since: undefined },
+  'max-hosts': statusOptions['max-hosts'],
+  timeout: statusOptions.timeout,
+  output: withDefault(choice('text', 'json'), 'text', {
+    help: 'Text for people, or JSON.',
+    section: 'Output',
+  }),
+  'use-ipv4': statusOptions['use-ipv4'],
+  'use-ipv6': statusOptions['use-ipv6'],
+  help: statusOptions.help,
+} as const
+
+export type DiffOptions = Values<typeof diffOptions>
+
+const examples: Readonly<Record<string, string>> = {
+  'lvs-checks diff': 'On the monitoring host: how the directors of each cluster differ.',
+  'lvs-checks diff web1 web2': 'How two of its hosts differ.',
+  'lvs-checks diff lvs1 lvs2 --ssh': 'Two directors, without a site file.',
+  'lvs-checks diff --since 03:00': 'What has changed on all hosts.',
+  'lvs-checks diff --from before.json --from after.json': 'What has changed between two saved looks.',
+}
+
+export function diffHelp(): string {
+  return `${[
+    `lvs-checks diff ${version} - How the settings of hosts differ, and what has changed`,
+    '',
+    'Usage',
+    ...Object.entries(examples).flatMap(([command, about]) => [`  ${command}`, `      ${about}`]),
+    ...renderSections(diffOptions, ''),
+    '',
+    'The exit code is 1 for a difference. Otherwise it is 3 if something was not compared, or else 0.',
+    'What it compares: lvs-checks docs changes',
+  ].join('\n')}\n`
+}

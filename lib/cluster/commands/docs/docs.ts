@@ -1,0 +1,77 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { reportUnknown } from '@lvs/checks/runtime'
+import { exitCodes } from '@lvs/plugin'
+import type { Result } from '@lvs/plugin/runner'
+import { quote } from '@lvs/plugin/text'
+
+/** The places of the manual, by the way of installing. The nearest one belongs to this version of the program. */
+function listManualFolders(program: string): string[] {
+  return [
+    // The unpacked archive.
+    join(dirname(program), 'docs'),
+    // npm, and a checkout.
+    join(dirname(program), '../docs'),
+    // The .deb and the .rpm.
+    '/usr/share/doc/nagios-plugins-lvs/docs',
+  ]
+}
+
+/** Names that earlier versions and our hints use, and the page or the section that answers them. */
+const topics: ReadonlyMap<string, string> = new Map([
+  ['setup.zh-CN', 'guide.zh-CN'],
+  ['init', 'site-file#How init writes it'],
+  ['ssh', 'agents#ssh'],
+  ['descriptions', 'agents#What a director reports'],
+  ['back-ends', 'pairs#Back ends'],
+  ['firewalls', 'ipvs#Firewalls'],
+  ['log', 'directors#The log'],
+  ['containers', 'directors#Containers'],
+  ['udp', 'services#DNS and UDP'],
+  ['extra-opts', 'services#Options in a file'],
+  ['bench', 'figures#Results'],
+  ['faults', 'figures#Results'],
+  ['unlisted', 'figures#Results'],
+])
+
+/** `lvs-checks docs [PAGE]`: prints a page of the installed manual, or lists the pages. */
+export function showDocs(words: readonly string[], folders = listManualFolders(process.execPath)): Result {
+  const [word, ...rest] = words
+  if (rest.length > 0) return reportUnknown('docs accepts one page: lvs-checks docs PAGE')
+  const folder = folders.find(each => existsSync(join(each, 'site.schema.json')))
+  if (folder === undefined)
+    return reportUnknown(`the manual is not installed, expected in ${folders.join(' or ')}`)
+  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter(file => /\.(?:md|json|txt)$/.test(file))
+    .sort()
+  if (word === undefined) return { exitCode: 0, stdout: renderList(folder, files) }
+  if (word === '--help' || word === '-h')
+    return { exitCode: exitCodes.UNKNOWN, stdout: renderList(folder, files) }
+  // A link in a page works too: `site-file.md#red-hat`.
+  const name: string = nameOf(word.replace(/#.*/, '').replace(/^docs\//, ''))
+  const [page, title] = (topics.get(name) ?? name).split('#')
+  const file = files.find(each => [nameOf(each), shortNameOf(each)].includes(page ?? ''))
+  if (file === undefined)
+    return reportUnknown(`unknown page ${quote(word)}, list the pages with: lvs-checks docs`)
+  const text: string = readFileSync(join(folder, file), 'utf8')
+  const section = text.split(/^(?=## )/m).find(each => each.startsWith(`## ${title}\n`))
+  return { exitCode: 0, stdout: section ?? text }
+}
+
+function renderList(folder: string, files: readonly string[]): string {
+  const pages: string[] = files
+    .filter(file => /^(?:reference\/)?[^/]+\.md$/.test(file) && !topics.has(nameOf(file)))
+    .map(file => {
+      const [, title] = /^# (.*)/m.exec(readFileSync(join(folder, file), 'utf8')) ?? []
+      return `  ${shortNameOf(file).padEnd(19)}${title}\n`
+    })
+  return `The manual is in ${folder}. To print a page: lvs-checks docs PAGE\nBegin with: lvs-checks docs guide\n\n${pages.join('')}`
+}
+
+function shortNameOf(file: string): string {
+  return nameOf(file).replace(/^(?:reference|dev)\//, '')
+}
+
+function nameOf(file: string): string {
+  return file.replace(/\.(?:md|json|txt)$/, '')
+}

@@ -1,0 +1,198 @@
+import { spawn } from 'node:child_process'
+import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { doorFolder, doorService, doorSettings, locateDoor, readerStore, readerUser } from '@lvs/checks/core'
+import { explainSystemError, type Probes, pause, readOutput } from '@lvs/checks/probe'
+import { hasSystemd, nameDoor, parseCommand, readAllowed } from '@lvs/checks/runtime'
+import { type Deadline, exitCodes, remaining, type Signal, type Values, withinSeconds } from '@lvs/plugin'
+import { asksFor, type Result, renderLine, startDeadline } from '@lvs/plugin/runner'
+import { clean, quote, quoteWords } from '@lvs/plugin/text'
+import { type Account, findAccount } from '../permissions/account.ts'
+import { doorHelp, doorOptions } from './options.ts'
+import { findRefusal, isUnitCurrent, tryDoor } from './state.ts'
+import { renderUnit, unitFile } from './unit.ts'
+
+const seconds: number = 60
+
+/** Makes the changes, and lists them. Its methods throw a RangeError if they fail. */
+class Changes {
+  readonly lines: string[] = []
+  readonly probes: Probes
+  readonly deadline: Deadline
+
+  constructor(probes: Probes, deadline: Deadline) {
+    this.probes = probes
+    this.deadline = deadline
+  }
+
+  async succeeds(program: string, ...argv: readonly string[]): Promise<boolean> {
+    const run = await this.probes.command(program, argv, this.deadline)
+    return run.ok && run.value.exitCode === 0
+  }
+
+  async run(program: string, ...argv: readonly string[]): Promise<void> {
+    this.lines.push(`+ ${quoteWords([program, ...argv])}`)
+    const run = await this.probes.command(program, argv, this.deadline)
+    const output = run.ok ? readOutput(program, run.value) : run
+    if (!output.ok) throw new RangeError(output.text)
+  }
+
+  /** Keeps the old file if the disk is full. */
+  write(path: string, text: string): void {
+    this.lines.push(`+ write ${path}`)
+    try {
+      mkdirSync(dirname(path), { recursive: true })
+      writeFileSync(`${path}.new`, text)
+      renameSync(`${path}.new`, path)
+    } catch (error) {
+      rmSync(`${path}.new`, { force: true })
+      throw new RangeError(explainSystemError(`cannot write ${path}`, error).text)
+    }
+  }
+
+  remove(path: string): void {
+    if (existsSync(path)) this.lines.push(`+ remove ${path}`)
+    rmSync(path, { recursive: true, force: true })
+  }
+}
+
+/** `lvs-checks door`: opens or closes the door for one user. A second run changes nothing. */
+export async function runDoor(words: readonly string[], signal: Signal, probes: Probes): Promise<Result> {
+  if (asksFor(doorOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: doorHelp() }
+  using deadline = startDeadline(seconds, signal)
+  const changes = new Changes(probes, deadline)
+  const end = (state: 'OK' | 'UNKNOWN', text: string): Result => ({
+    exitCode: exitCodes[state],
+    stdout: renderLine(doorService, state, text) + changes.lines.map(line => `${clean(line)}\n`).join(''),
+  })
+  try {
+    const parsed = parseCommand(doorOptions, words)
+    if (!parsed.ok) throw new RangeError(parsed.problem)
+    const { open, close, user, allow, revoke } = parsed.values
+    if (open === close || user === undefined)
+      throw new RangeError('use either --open or --close, and --user NAME')
+    if (close && allow.length > 0) throw new RangeError('--allow requires --open')
+    if (close && revoke.length > 0) throw new RangeError('--revoke requires --open')
+    const both: string | undefined = allow.find(each => revoke.includes(each))
+    if (both !== undefined) throw new RangeError(`use either --allow or --revoke for ${quote(both)}`)
+    if (process.getuid?.() !== 0) throw new RangeError('only root can open or close the door')
+    const account = await findAccount(user, probes, deadline)
+    process.umask(0o022)
+    if (account !== undefined && open) await openDoor(account, parsed.values, changes)
+    else if (account !== undefined) await closeDoor(nameDoor(account), changes)
+    else if (close && listNames(doorSettings).includes(user)) await closeDoor(user, changes)
+    else throw new RangeError(`this host has no user ${quote(user)}`)
+    return end('OK', `the door for ${account?.name ?? user} is ${open ? 'open' : 'closed'}`)
+  } catch (error) {
+    if (error instanceof RangeError) return end('UNKNOWN', error.message)
+    throw error
+  }
+}
+
+async function openDoor(
+  account: Account,
+  { allow, revoke }: Values<typeof doorOptions>,
+  changes: Changes,
+): Promise<void> {
+  const program: string = process.execPath
+  const name: string = nameDoor(account)
+  const refusal: string | undefined = findRefusal(program)
+  if (refusal !== undefined) throw new RangeError(refusal)
+  if (account.uid === 0 || account.name === readerUser) throw new RangeError(`${account.name} needs no door`)
+  if (allow.some(each => /^#|[\0-\x1f]/.test(each)))
+    throw new RangeError('--allow: a value contains a control character, or begins with #')
+  if (!(await changes.succeeds('id', readerUser)))
+    await changes.run(
+      'useradd',
+      '--system',
+      '--user-group',
+      '--no-create-home',
+      '--home-dir',
+      '/',
+      '--shell',
+      '/usr/sbin/nologin',
+      readerUser,
+    )
+  if (!existsSync(readerStore)) await changes.run('install', '-d', '-m', '700', '-o', readerUser, readerStore)
+  const known: string[] = readAllowed(name) ?? []
+  const allowed: string[] = [...new Set([...known, ...allow])].filter(each => !revoke.includes(each))
+  const settings: string = `${doorSettings}/${name}`
+  if (allowed.join('\n') !== known.join('\n') || !existsSync(settings))
+    changes.write(
+      settings,
+      ['# The further options that the checks behind the door may have.', ...allowed, ''].join('\n'),
+    )
+  // A mistyped value must not look like a removed one.
+  if (revoke.length > 0) changes.lines.push(...allowed.map(each => `still allowed: ${each}`))
+  await (hasSystemd() ? startUnit(program, account, changes) : startByHand(program, account, changes))
+  await waitForAnswer(account, changes.deadline)
+}
+
+async function startUnit(program: string, account: Account, changes: Changes): Promise<void> {
+  const unit: string = `lvs-checks-door@${nameDoor(account)}.service`
+  const isCurrent: boolean = isUnitCurrent(program)
+  if (!isCurrent) {
+    changes.write(unitFile, renderUnit(program))
+    await changes.run('systemctl', 'daemon-reload')
+    await changes.run('systemctl', 'try-restart', 'lvs-checks-door@*.service')
+  }
+  const isOn = await Promise.all(
+    ['is-enabled', 'is-active'].map(verb => changes.succeeds('systemctl', verb, unit)),
+  )
+  // After several failures, systemd refuses to start a unit.
+  await changes.succeeds('systemctl', 'reset-failed', unit)
+  if (isOn.includes(false)) await changes.run('systemctl', 'enable', '--now', unit)
+  else if (isCurrent && !(await isWorking(account, changes))) await changes.run('systemctl', 'restart', unit)
+}
+
+/** Root can connect to each socket, so an answer alone does not show that the user gets one. */
+async function isWorking(account: Account, { deadline }: Changes): Promise<boolean> {
+  const socket = statSync(locateDoor(account.uid), { throwIfNoEntry: false })
+  const isOwn: boolean = socket?.uid === account.uid && (socket.mode & 0o200) !== 0
+  return isOwn && (await tryDoor(account, withinSeconds(20, deadline))).ok
+}
+
+async function startByHand(program: string, account: Account, changes: Changes): Promise<void> {
+  if (await isWorking(account, changes)) return
+  const words: string[] = ['door', '--keep', nameDoor(account)]
+  spawn(program, words, { cwd: '/', env: {}, detached: true, stdio: 'ignore' }).unref()
+  changes.lines.push(
+    `+ ${program} ${words.join(' ')} &`,
+    'This host has no systemd. So the door has no sandbox, and you must open it at each boot.',
+  )
+}
+
+async function waitForAnswer(account: Account, deadline: Deadline): Promise<void> {
+  const soon: Deadline = withinSeconds(20, deadline)
+  let answer = await tryDoor(account, soon)
+  while (!answer.ok && remaining(soon) > 2_000) {
+    // The keeper of a deleted user may refuse at the same socket, until the new one has started.
+    await pause(answer.kind === 'refused' ? 1_000 : 100, soon)
+    answer = await tryDoor(account, soon)
+  }
+  const log: string = hasSystemd() ? `. See: journalctl -n 20 -u lvs-checks-door@${nameDoor(account)}` : ''
+  if (!answer.ok) throw new RangeError(`the door fails: ${answer.text}${log}`)
+}
+
+function listNames(folder: string): string[] {
+  return existsSync(folder) ? readdirSync(folder) : []
+}
+
+async function closeDoor(name: string, changes: Changes): Promise<void> {
+  const hasUnit: boolean = hasSystemd() && existsSync(unitFile)
+  if (hasUnit && existsSync(`${doorSettings}/${name}`))
+    await changes.run('systemctl', 'disable', '--now', `lvs-checks-door@${name}.service`)
+  if (hasUnit) await changes.succeeds('systemctl', 'reset-failed', `lvs-checks-door@${name}.service`)
+  changes.remove(`${doorSettings}/${name}`)
+  // The number of a deleted user is unknown. Without systemd, the keeper ends when its socket is gone.
+  const others = await Promise.all(
+    listNames(doorSettings).map(each => findAccount(each, changes.probes, changes.deadline)),
+  )
+  for (const socket of listNames(doorFolder))
+    if (!others.some(each => each?.uid === Number.parseInt(socket, 10)))
+      changes.remove(`${doorFolder}/${socket}`)
+  if (others.length > 0) return
+  for (const path of [doorSettings, doorFolder, readerStore, unitFile]) changes.remove(path)
+  if (hasUnit) await changes.run('systemctl', 'daemon-reload')
+  if (await changes.succeeds('id', readerUser)) await changes.run('userdel', '--force', readerUser)
+}

@@ -1,0 +1,124 @@
+/**
+ * The keeper is the only part of the door that runs as root. It reads nothing from a caller: it hands each connection to a new reader.
+ * It has a script of its own, with only the files that it imports here.
+ */
+import { execFile, spawn, spawnSync } from 'node:child_process'
+import { chownSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs'
+import { createServer, type Socket } from 'node:net'
+import { doorFolder, doorRefusal, locateDoor, progress, readerStore } from '@lvs/checks/core'
+import { environment, giveOnly, obeyOrders } from './orders.ts'
+import { findChangeable } from './ownership.ts'
+
+const maxReaders: number = 16
+const maxWaiting: number = 256
+/** Longer than the longest -t. */
+const readerMs: number = 3_700_000
+const upgradeMs: number = 10_000
+/** systemd restarts a keeper that has been silent for twice as long. */
+const watchdogMs: number = 30_000
+
+/** `lvs-checks door --keep USER`. It ends with 3 if no restart would help. */
+export function keepDoor(user: string): void {
+  const program: string = process.execPath
+  const inode: number | undefined = inspectProgram(program)
+  const uid: number = findUid(user) ?? end(`This host has no user ${user}.`, 1)
+  const socket: string = locateDoor(uid)
+  const waiting: Socket[] = []
+  let readers: number = 0
+  const serve = async (caller: Socket): Promise<void> => {
+    if (inspectProgram(program) === undefined) return void caller.destroy()
+    // The next user with this number would own the socket.
+    if (findUid(user) === uid) return startReader(program, user, caller)
+    const close: string = `lvs-checks door --close --user ${user}`
+    refuse(caller, `its user ${user} is gone, or has another number`, 'Close it as root', close)
+  }
+  const serveAll = async (first: Socket): Promise<void> => {
+    readers++
+    for (let next: Socket | undefined = first; next; next = waiting.shift())
+      await serve(next).catch(() => next?.destroy())
+    readers--
+  }
+  const server = createServer({ pauseOnConnect: true, allowHalfOpen: true }, caller => {
+    caller.on('error', () => undefined)
+    if (readers < maxReaders) return void serveAll(caller)
+    if (waiting.length >= maxWaiting)
+      return refuse(caller, `${maxWaiting} calls are waiting already`, 'Run fewer checks at the same time')
+    waiting.push(caller)
+    caller.write(progress.queued)
+  })
+  server.maxConnections = 2 * maxWaiting
+  if (process.env.NOTIFY_SOCKET !== undefined) feedWatchdog()
+  process.umask(0o022)
+  mkdirSync(doorFolder, { recursive: true })
+  process.umask(0o077)
+  // No caller finds a socket that still belongs to root.
+  const draft: string = `${socket}.new`
+  rmSync(draft, { force: true })
+  server.listen(draft, () => {
+    chownSync(draft, uid, 0)
+    renameSync(draft, socket)
+    setInterval(() => {
+      if (readers > 0) return
+      if (!existsSync(socket)) process.exit(0)
+      const isReplaced: boolean = statSync(program, { throwIfNoEntry: false })?.ino !== inode
+      if (isReplaced && inspectProgram(program) !== undefined)
+        process.execve?.(program, [program, ...process.argv.slice(2)], process.env)
+    }, upgradeMs)
+  })
+}
+
+/** Returns its inode, which an upgrade changes. undefined if it is missing, as it may be during an upgrade. */
+function inspectProgram(program: string): number | undefined {
+  if (!existsSync(program)) return undefined
+  const changeable: string | undefined = findChangeable(program)
+  if (changeable === undefined) return statSync(program).ino
+  return end(`The door is refused, because another user than root may change ${changeable}.`, 3)
+}
+
+function end(reason: string, exitCode: number): never {
+  console.error(reason)
+  process.exit(exitCode)
+}
+
+function findUid(user: string): number | undefined {
+  const { status, stdout } = spawnSync('id', ['-u', '--', user], { env: environment })
+  return status === 0 ? Number(stdout) : undefined
+}
+
+/** The first message starts the watchdog. With WatchdogSec in the unit, systemd would kill a keeper that cannot send one. */
+function feedWatchdog(): void {
+  const env = { ...environment, NOTIFY_SOCKET: process.env.NOTIFY_SOCKET }
+  execFile(
+    'systemd-notify',
+    [`WATCHDOG_USEC=${2 * watchdogMs * 1000}`, 'WATCHDOG=1'],
+    { env },
+    () => undefined,
+  )
+  setTimeout(feedWatchdog, watchdogMs)
+}
+
+/** The caller gets a second to send its request. Otherwise it would see a broken pipe instead of these lines. */
+function refuse(caller: Socket, ...lines: readonly string[]): void {
+  caller.end(`${doorRefusal}${lines.join('\n')}\n\x003`)
+  setTimeout(() => caller.destroy(), 1_000)
+}
+
+/** The reader prints its result to the caller. Its exit code follows, after a zero byte. */
+async function startReader(program: string, user: string, caller: Socket): Promise<void> {
+  const rights: string[] = giveOnly('dac_read_search', findProcessGroup())
+  const reader = spawn('setpriv', [...rights, program, 'door', '--read', user], {
+    cwd: '/',
+    env: { ...environment, LVS_CHECKS_CACHE: readerStore },
+    stdio: [caller, caller, 'inherit', 'pipe'],
+    timeout: readerMs,
+    killSignal: 'SIGKILL',
+  })
+  const ended = new Promise(resolve => reader.once('exit', resolve).once('error', () => resolve(null)))
+  obeyOrders(reader.stdio[3] as Socket, () => reader.kill('SIGKILL'))
+  caller.end(`\0${await ended}`, () => caller.destroy())
+}
+
+/** If /proc is mounted with hidepid, this group sees all processes. The group root could also change files. */
+function findProcessGroup(): string | undefined {
+  return /^\S+ \/proc proc \S*\bgid=([1-9]\d*)/m.exec(readFileSync('/proc/mounts', 'latin1'))?.[1]
+}

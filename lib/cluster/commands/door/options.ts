@@ -1,0 +1,34 @@
+import { version } from '@lvs/checks/runtime'
+import { flag, many, single, text } from '@lvs/plugin'
+import { renderSections } from '@lvs/plugin/runner'
+
+/** The options of `lvs-checks door`. */
+export const doorOptions = {
+  open: flag({ help: 'Open the door for this user, now and after each boot.' }),
+  close: flag({ help: 'Close it. After the last door, remove its unit and the user lvs-checks-reader.' }),
+  user: single(text('NAME', 'nagios'), { short: 'u', help: 'User of the monitoring agent.' }),
+  allow: many(text('OPTION=VALUE', 'log=/var/log/vrrp.log'), {
+    help: 'With --open: also allow this option of a check, with exactly this value. For a flag, give only its name. Repeatable.',
+  }),
+  revoke: many(text('OPTION=VALUE', 'log=/var/log/vrrp.log'), {
+    help: 'With --open: remove an earlier --allow with exactly this value. Repeatable.',
+    since: '0.13.0',
+  }),
+  help: flag({ short: 'h', help: 'Print this help.' }),
+} as const
+
+export function doorHelp(): string {
+  return `${[
+    `lvs-checks door ${version} - Lets the agent see what root sees, but change nothing`,
+    '',
+    'Usage',
+    '  lvs-checks door --open --user nagios',
+    '      Run it as root on a director or a real server. It prints each change.',
+    '      lvs-checks permissions prints this command with the options that it needs.',
+    '  lvs-checks door --close --user nagios',
+    '      Undo it. This also works after the user is deleted.',
+    ...renderSections(doorOptions, ''),
+    '',
+    'Exit codes: 0 done, 3 failed.',
+  ].join('\n')}\n`
+}

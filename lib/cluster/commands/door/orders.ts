@@ -1,0 +1,145 @@
+/**
+ * What the keeper does for a reader. It trusts no reader, because a reader parses texts of strangers.
+ * An order is one line: a number, and then `run COMMAND`, `thrice COMMAND`, `statistics SOCKET`, `mode PID`, `end` or `limit SECONDS`.
+ */
+import { execFile } from 'node:child_process'
+import { closeSync, constants, existsSync, fstatSync, openSync, readlinkSync, statSync } from 'node:fs'
+import { connect, type Socket } from 'node:net'
+import { readerUser } from '@lvs/checks/core'
+import { findRights, glance } from './fixed-commands.ts'
+import { findChangeable } from './ownership.ts'
+
+/** One line of JSON for each order, except for `end` and `limit`. */
+export interface Reply {
+  readonly id: string
+  /** The exit code, or the code of an error, such as `ENOENT`. */
+  readonly code: number | string | null
+  readonly signal?: string | undefined
+  readonly stdout?: string
+  readonly stderr?: string
+}
+
+type Answer = Omit<Reply, 'id'>
+
+/** A reader must name its `limit` within this time. */
+const startMs: number = 60_000
+const longestOrder: number = 1_000_000
+/** Bytes. More than each limit of a reader. */
+const longestOutput: number = 33_000_000
+/** O_PATH, which Node does not name. */
+const onlyPath: number = 0o10000000
+/** Each start costs the keeper more than arping needs. So one shell starts three, and ends each output with a zero byte. */
+const threeTimes: string = 'for _ in 1 2 3; do (output=$("$@"); printf "%s\\n\\0" "$output") & done; wait'
+const refused: Answer = { code: 'EPERM' }
+
+const folders: readonly string[] = [
+  '/usr/local/sbin',
+  '/usr/local/bin',
+  '/usr/sbin',
+  '/usr/bin',
+  '/sbin',
+  '/bin',
+]
+
+function belongsToRoot(path: string): boolean {
+  return existsSync(path) && findChangeable(path) === undefined
+}
+
+export const environment = { PATH: folders.filter(belongsToRoot).join(':'), LC_ALL: 'C' } as const
+
+/** The words of setpriv for the user of the reader, with one capability. No program that it starts can gain another one. */
+export function giveOnly(capability: 'dac_read_search' | 'net_raw', group?: string): string[] {
+  return [
+    `--reuid=${readerUser}`,
+    `--regid=${readerUser}`,
+    group === undefined ? '--clear-groups' : `--groups=${group}`,
+    `--inh-caps=+${capability}`,
+    `--ambient-caps=+${capability}`,
+    // Otherwise access(2) would ignore the capability.
+    '--securebits=+no_setuid_fixup',
+    '--no-new-privs',
+    '--',
+  ]
+}
+
+/**
+ * All that is still running ends with the channel.
+ * @param kill ends the reader, when the time of its first `limit` is over
+ */
+export function obeyOrders(channel: Socket, kill?: () => void): void {
+  const running = new Map<string, AbortController>()
+  const start: NodeJS.Timeout = setTimeout(() => kill?.(), startMs)
+  let limit: NodeJS.Timeout | undefined
+  const obey = async (line: string): Promise<void> => {
+    const [, id = '', verb = '', subject = ''] = /^(\d{1,9}) (\w+) ?(.*)$/.exec(line) ?? []
+    if (verb === 'limit') {
+      clearTimeout(start)
+      limit ??= setTimeout(() => kill?.(), Number(subject) * 1000)
+      return
+    }
+    if (verb === 'end' || running.has(id)) return running.get(id)?.abort()
+    const controller = new AbortController()
+    running.set(id, controller)
+    const answer: Answer = await carryOut(verb, subject, controller.signal).catch(({ code }) => ({ code }))
+    running.delete(id)
+    channel.write(`${JSON.stringify({ id, ...answer })}\n`)
+  }
+  let rest: string = ''
+  channel.setEncoding('utf8').on('data', (part: string) => {
+    const lines: string[] = (rest + part).split('\n')
+    rest = lines.pop() ?? ''
+    if (rest.length > longestOrder) channel.destroy()
+    else for (const line of lines) void obey(line)
+  })
+  channel.on('error', () => undefined)
+  channel.once('close', () => {
+    clearTimeout(start)
+    clearTimeout(limit)
+    for (const each of running.values()) each.abort()
+  })
+}
+
+async function carryOut(verb: string, subject: string, signal: AbortSignal): Promise<Answer> {
+  if (verb === 'run') return runFixed(subject, signal)
+  if (verb === 'thrice' && glance.test(subject))
+    return runFixed(subject, signal, ['sh', '-c', threeTimes, 'sh'])
+  if (verb === 'statistics') return askHaproxy(subject, signal)
+  if (verb !== 'mode' || !/^\d+$/.test(subject)) return refused
+  return { code: 0, stdout: `${statSync(`/proc/${subject}/exe`).mode}` }
+}
+
+async function runFixed(command: string, signal: AbortSignal, starter: string[] = []): Promise<Answer> {
+  const rights = findRights(command)
+  const [name = '', ...argv] = command.split(' ')
+  const path: string | undefined = environment.PATH.split(':')
+    .map(folder => (name.startsWith('/') ? name : `${folder}/${name}`))
+    .find(belongsToRoot)
+  if (rights === undefined || path === undefined) return refused
+  const words: string[] = rights === 'root' ? argv : [...giveOnly('net_raw'), ...starter, path, ...argv]
+  // Before version 251, systemctl prints times only with the abbreviation of a time zone.
+  const options = { env: { ...environment, TZ: 'UTC' }, cwd: '/', maxBuffer: longestOutput, signal }
+  return new Promise(resolve =>
+    execFile(rights === 'root' ? path : 'setpriv', words, options, (error, stdout, stderr) =>
+      resolve({ code: error === null ? 0 : (error.code ?? null), signal: error?.signal, stdout, stderr }),
+    ),
+  )
+}
+
+/** The path must not contain a link, because the folder of the socket often belongs to HAProxy. */
+async function askHaproxy(path: string, signal: AbortSignal): Promise<Answer> {
+  const descriptor: number = openSync(path, onlyPath | constants.O_NOFOLLOW)
+  const pinned: string = `/proc/self/fd/${descriptor}`
+  try {
+    if (readlinkSync(pinned) !== path || !fstatSync(descriptor).isSocket()) return refused
+    const socket: Socket = connect({ path: pinned, signal }).setEncoding('latin1')
+    socket.write('show info;show servers state;show stat\n')
+    let stdout: string = ''
+    for await (const part of socket) {
+      stdout += part
+      if (stdout.length > longestOutput) break
+    }
+    return { code: 0, stdout }
+  } finally {
+    closeSync(descriptor)
+  }
+}

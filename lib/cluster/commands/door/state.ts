@@ -1,0 +1,33 @@
+/** What this host has of the door for one user. */
+import { existsSync, readFileSync } from 'node:fs'
+import type { Outcome } from '@lvs/checks/probe'
+import { askOnce, hasSystemd } from '@lvs/checks/runtime'
+import type { Deadline } from '@lvs/plugin'
+import type { Result } from '@lvs/plugin/runner'
+import { quote } from '@lvs/plugin/text'
+import type { Account } from '../permissions/account.ts'
+import { findChangeable } from './ownership.ts'
+import { renderUnit, unitFile } from './unit.ts'
+
+/** Why root must not start this program, as a sentence. */
+export function findRefusal(program: string): string | undefined {
+  if (!process.getBuiltinModule('node:sea').isSea()) return 'the door needs the built program'
+  // systemd would read other characters in its own way.
+  if (!/^[\w/.@+-]+$/.test(program))
+    return `the door is refused, because the path ${quote(program)} has special characters`
+  const changeable: string | undefined = findChangeable(program)
+  return changeable && `the door is refused, because another user than root may change ${changeable}`
+}
+
+export function isUnitCurrent(program: string): boolean {
+  return !hasSystemd() || (existsSync(unitFile) && readFileSync(unitFile, 'utf8') === renderUnit(program))
+}
+
+/** A whole call through the door, which checks nothing. */
+export function tryDoor(account: Account, deadline: Deadline): Promise<Outcome<Result>> {
+  return askOnce(
+    account,
+    { words: ['check_lvs_cluster', '--version'], colour: false, isNrpe: false },
+    deadline,
+  )
+}

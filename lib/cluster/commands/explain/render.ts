@@ -1,0 +1,60 @@
+import type { Rule } from '@lvs/checks/rules'
+import { wrap } from '@lvs/plugin/runner'
+import type { OrderOfWork } from './order-of-work.ts'
+import type { Remedy, Step } from './remedy.ts'
+
+const width = 79
+
+const legend = 'Run the commands as root. Replace the words in capitals.'
+
+/** What `advice` means in place of a state. */
+export const aboutAdvice = 'Advice does not change the state, unless you use --strict.'
+
+export function renderRemedy(check: string, id: string, rule: Rule, remedy: Remedy): string {
+  const lines = [`${id} of ${check}: ${stateOf(rule)}`, '', 'When']
+  for (const each of [rule.when, ...describeCases(rule)]) lines.push(...indent(each, 2))
+  if (rule.silence !== undefined) lines.push(...indent(rule.silence, 2))
+  if (rule.state === 'advice') lines.push(...indent(aboutAdvice, 2))
+  lines.push('', 'What it means', ...indent(remedy.means, 2))
+  lines.push('', 'How to confirm it', ...remedy.confirm.flatMap(step => renderStep(step, '  ')))
+  lines.push('', 'How to fix it', ...numbered(remedy.fix))
+  if (remedy.never !== undefined) lines.push('', 'What not to do', ...indent(remedy.never, 2))
+  lines.push('', legend)
+  return `${lines.join('\n')}\n`
+}
+
+export function renderOrder({ title, about, stages }: OrderOfWork): string {
+  const lines = [`${title}: where to look, in this order`, '', ...wrap(about, width)]
+  for (const [at, { name, steps }] of stages.entries()) {
+    lines.push('', `${at + 1}. ${name}`, ...steps.flatMap(step => renderStep(step, '   ')))
+  }
+  lines.push('', legend)
+  return `${lines.join('\n')}\n`
+}
+
+/** The state of a rule, or `by thresholds`. */
+export function stateOf({ state }: Rule): string {
+  return state === 'range' ? 'by thresholds' : state
+}
+
+/** `It is WARNING on a standby.` */
+export function describeCases({ cases = {} }: Rule): string[] {
+  return Object.entries(cases).map(([name, state]) => `It is ${state} ${name}.`)
+}
+
+function numbered(steps: readonly Step[]): string[] {
+  return steps.flatMap((step, at) => {
+    const [first = '', ...others] = renderStep(step, '     ')
+    return [`  ${at + 1}. ${first.trimStart()}`, ...others]
+  })
+}
+
+/** Renders a command in one line, whatever its length, with its explanation below. */
+function renderStep({ run, text }: Step, margin: string): string[] {
+  if (run === undefined) return indent(text, margin.length)
+  return [margin + run, ...indent(text, margin.length + 4)]
+}
+
+export function indent(text: string, columns: number): string[] {
+  return wrap(text, width - columns).map(line => ' '.repeat(columns) + line)
+}

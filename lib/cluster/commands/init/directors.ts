@@ -1,0 +1,152 @@
+import { createSocket } from 'node:dgram'
+import { once } from 'node:events'
+import { familyOf, fix, type Hint, orElse, parseAddress, parseHost } from '@lvs/checks/core'
+import { type Probes, resolve } from '@lvs/checks/probe'
+import { type Deadline, withinSeconds } from '@lvs/plugin'
+import { withVerb } from '@lvs/plugin/text'
+import type { Context } from '#agent/run-check.ts'
+import type { FoundCluster } from '#look/survey.ts'
+import { nameTransport } from '#look/transport.ts'
+import { type Director, nameDirectors, objectName } from '#site/file/directors.ts'
+import type { Site } from '#site/file/site.ts'
+import { findOwnPort, findSshPort } from '#site/file/ssh-login.ts'
+import { quotePath, Refusal } from '#site/options/refusal.ts'
+import { readSshConfig } from './ssh-config.ts'
+
+/**
+ * A description from an earlier day is not enough for a new file.
+ * @throws Refusal unless every director has answered
+ */
+export function refuseSilent({ site, sources, silentPeers }: FoundCluster, probes: Probes): void {
+  const copy = sources.find(each => each.copy !== undefined)?.copy
+  if (copy !== undefined)
+    throw new Refusal(`${quotePath(copy.path)} is a file, expected the host name of a director`)
+  const silent = nameDirectors(sources).filter(({ silence }) => silence !== undefined)
+  const silence = silent[0]?.silence
+  if (silence !== undefined) {
+    const names: string[] = silent.flatMap(each => (each.silence?.text === silence.text ? each.name : []))
+    const hint: Hint =
+      site.transport === 'ssh'
+        ? (adviseSetup(silence.text, probes) ??
+          silence.hint ?? [fix('Check the name, and try ssh to this host')])
+        : [
+            fix('If NRPE is not set up yet, add --ssh --nrpe'),
+            ...(silence.hint ?? []).slice(0, 1).map(orElse),
+          ]
+    const subject: string = withVerb(names, 'does not describe itself', 'do not describe themselves')
+    throw new Refusal(`${subject} by ${nameTransport(site)}: ${silence.text}`, hint)
+  }
+  const doubtful = nameDirectors(sources).find(
+    ({ given, description }) => given.keepalived === false && description?.withoutKeepalived !== 'no trace',
+  )
+  if (doubtful !== undefined)
+    throw new Refusal(`${doubtful.name} has a process, an enabled unit or a configuration of keepalived`, [
+      fix('Remove --no-keepalived'),
+      orElse(fix('Remove what is left of keepalived there')),
+    ])
+  const [peer] = nameDirectors(silentPeers)
+  if (peer !== undefined)
+    throw new Refusal(`the unicast peer ${peer.address} does not describe itself: ${peer.silence?.text}`, [
+      fix('Name every director on the command line'),
+    ])
+}
+
+/** Without sudo, the agent cannot read its files. But under sudo, ssh has neither the keys nor the known hosts of the user. */
+function adviseSetup(silence: string, probes: Probes): Hint | undefined {
+  if (probes.runAsAdmin !== undefined) return undefined
+  if (probes.environment('SUDO_USER').ok && /login is refused|host key is unknown/.test(silence))
+    return [fix('With sudo, ssh lacks your keys. Use lvs-checks setup, without sudo')]
+  return process.getuid?.() !== 0 && silence.endsWith('permission denied')
+    ? [fix('Use lvs-checks setup, which can use sudo with a password')]
+    : undefined
+}
+
+/** The directors with the names and the addresses that the monitoring will use. */
+export function identifyDirectors({ sources }: FoundCluster, context: Context): Promise<Director[]> {
+  const directors: Director[] = nameDirectors(sources)
+  const soon: Deadline = withinSeconds(5, context.deadline)
+  return Promise.all(
+    directors.map(async each => {
+      const found = await resolve(each.address, undefined, soon)
+      const address: string = found.ok ? each.address : await resolveAlias(each, context)
+      return { ...each, name: chooseName(each, directors), address }
+    }),
+  )
+}
+
+/** A director that was named by its address gets its own host name, unless another one has the same. */
+function chooseName(director: Director, all: readonly Director[]): string {
+  const shortOf = ({ description }: Director): string => description?.hostName.split('.', 1)[0] ?? ''
+  const own: string = shortOf(director)
+  const isTaken: boolean = all.some(each => each !== director && [each.name, shortOf(each)].includes(own))
+  const isUsable: boolean = /^[A-Za-z][\w-]{0,62}$/.test(own) && own !== 'localhost' && !isTaken
+  return parseAddress(director.name) !== undefined && isUsable ? own : director.name
+}
+
+/** Only ~/.ssh/config knows this name, but ping, NRPE and the user of the monitoring system need an address. */
+async function resolveAlias({ address, description }: Director, context: Context): Promise<string> {
+  const config = await readSshConfig(address, context.probes, context.deadline)
+  const target: string = parseHost(config.get('hostname') ?? '') ?? address
+  return target === address ? (description?.addresses[0] ?? address) : target
+}
+
+/** The block of an alias in ~/.ssh/config does not match its address, so the site file needs its login. */
+export async function keepLogin(
+  { site, sources }: FoundCluster,
+  directors: readonly Director[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Site['ssh']> {
+  const asked: Director[] = nameDirectors(sources)
+  const at: number = directors.findIndex(({ address }, index) => address !== asked[index]?.address)
+  if (at < 0 || site.transport !== 'ssh') return site.ssh
+  const [alias, bare] = await Promise.all(
+    [asked, directors].map(each => readSshConfig(each[at]?.address ?? '', probes, deadline)),
+  )
+  const [user, port, jump] = ['user', 'port', 'proxyjump'].map(name =>
+    alias?.get(name) === bare?.get(name) ? undefined : alias?.get(name),
+  )
+  return {
+    ...site.ssh,
+    user: site.ssh.user ?? user,
+    port: site.ssh.port ?? (port === undefined ? undefined : Number(port)),
+    options: [...site.ssh.options, ...(jump === undefined ? [] : [`ProxyJump=${jump}`])],
+  }
+}
+
+/** The file has the names that init has chosen. It lists only the ports that differ from the common one. */
+export function keepPorts(site: Site, directors: readonly Director[]): Site {
+  const common: number | undefined = site.transport === 'ssh' ? findSshPort(site) : site.nrpe.port
+  const own = directors.flatMap(({ name, given }) => {
+    const port: number | undefined = findOwnPort(objectName(given.name ?? given.address ?? name), site)
+    return port === undefined || port === common ? [] : [[name, port]]
+  })
+  const ports = own.length === 0 ? undefined : Object.fromEntries(own)
+  return { ...site, [site.transport]: { ...site[site.transport], ports } }
+}
+
+/** The addresses from which this host reaches these hosts. */
+export async function findOwnAddresses(hosts: readonly string[], deadline: Deadline): Promise<string[]> {
+  const soon: Deadline = withinSeconds(5, deadline)
+  const resolved = await Promise.all(hosts.map(each => resolve(each, undefined, soon)))
+  const own = new Set<string>()
+  for (const address of resolved.flatMap(each => (each.ok ? each.value : []))) {
+    const source: string | undefined = await findSource(address)
+    if (source !== undefined) own.add(source)
+  }
+  return [...own]
+}
+
+/** Connecting a UDP socket only chooses the route: it sends nothing, and needs no iproute2. */
+async function findSource(address: string): Promise<string | undefined> {
+  const socket = createSocket(familyOf(address) === 4 ? 'udp4' : 'udp6')
+  try {
+    socket.connect(9, address)
+    await once(socket, 'connect')
+    return socket.address().address.replace(/%.*/, '')
+  } catch {
+    return undefined
+  } finally {
+    socket.close()
+  }
+}

@@ -1,0 +1,16 @@
+import type { SiteService } from '#site/file/site.ts'
+
+/** One line in a section of the site file. */
+export interface SiteEntry<Value> {
+  readonly key: string
+  /** undefined: the line is only a comment. */
+  readonly value: Value | undefined
+  /** Something that the user should decide. */
+  readonly note?: string | undefined
+}
+
+/** A service for the site file. */
+export interface FoundService extends SiteEntry<SiteService> {
+  /** The VIP, if it has accepted a connection or answered a question. */
+  readonly answersAt?: string
+}

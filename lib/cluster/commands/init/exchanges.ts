@@ -1,0 +1,77 @@
+/** The entries for databases and mail servers. */
+
+import { type Protocol, productNames, type Standing } from '@lvs/checks/parsers'
+import { type Outcome, success, type Target } from '@lvs/checks/probe'
+import { withinSeconds } from '@lvs/plugin'
+import { quote } from '@lvs/plugin/text'
+import type { Context } from '#agent/run-check.ts'
+import type { FoundService } from './entry.ts'
+
+/** 5000 and 5001 are the ports in Patroni's example for HAProxy. */
+const usualPorts: Readonly<Record<Protocol, readonly number[]>> = {
+  postgresql: [5432, 5433, 6432, 5000, 5001],
+  mysql: [3306],
+  redis: [6379, 6380, 26379],
+  smtp: [25, 587],
+}
+
+/** A VIP may lead to the primary and its replicas in turn. */
+const samples = 6
+
+const aboutLogin: string =
+  'Without a login, the check cannot see whether writes work. Add the option auth-file, a file with USER:PASSWORD.'
+
+export interface Exchanged {
+  readonly protocol: Protocol
+  readonly outcome: Outcome<Standing>
+}
+
+export function guessByPort(port: number): Protocol | undefined {
+  return (Object.keys(usualPorts) as Protocol[]).find(each => usualPorts[each].includes(port))
+}
+
+/** FTP greets with 220 too. */
+export function guessByGreeting(greeting: string): Protocol | undefined {
+  if (greeting.slice(1, 5) === '\0\0\0\n') return 'mysql'
+  return /^220[ -].*SMTP/.test(greeting) ? 'smtp' : undefined
+}
+
+export async function tryExchange(
+  protocol: Protocol,
+  target: Target,
+  { probes, deadline }: Context,
+): Promise<Exchanged> {
+  const seconds: number = protocol === 'mysql' || protocol === 'smtp' ? 8 : 5
+  for (let count = 1; ; count++) {
+    const reply = await probes.tcp({ target, exchange: { protocol } }, withinSeconds(seconds, deadline))
+    if (!reply.ok) return { protocol, outcome: reply }
+    const { standing = { kind: 'unclear' } } = reply.value
+    if (standing.isReadOnly !== false || count === samples) return { protocol, outcome: success(standing) }
+  }
+}
+
+/** A check that the server refuses would leave an error in its log at each run. So that service keeps the mere connection. */
+export function chooseExchange({ protocol, outcome }: Exchanged): Pick<FoundService, 'note'> & {
+  readonly value: NonNullable<FoundService['value']>
+} {
+  const name: string = productNames[protocol]
+  const keep = (note: string) => ({
+    value: { check: 'tcp' } as const,
+    note: `${note} write check: ${protocol}.`,
+  })
+  if (!outcome.ok) return keep(`It did not answer as ${name}: ${outcome.text}. If it is ${name},`)
+  const { kind, words = '', isReadOnly } = outcome.value
+  if (kind === 'rejects clients')
+    return { value: { check: protocol }, note: `It rejects clients: ${quote(words)}.` }
+  if (kind !== 'serves') {
+    const way: string =
+      protocol === 'postgresql'
+        ? "Add 'host postgres lvs_checks ADDRESS/32 scram-sha-256' at the top of pg_hba.conf"
+        : 'Let it accept this host'
+    return keep(`It refuses the check: ${quote(words, 120)}. ${way}, then`)
+  }
+  if (isReadOnly === undefined && protocol !== 'smtp') return { value: { check: protocol }, note: aboutLogin }
+  if (!isReadOnly) return { value: { check: protocol } }
+  const note: string = 'It is a replica. Remove read-only if clients write here.'
+  return { value: { check: protocol, options: { 'read-only': true } }, note }
+}

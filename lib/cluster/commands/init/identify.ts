@@ -1,0 +1,140 @@
+import { formatEndpoint, parseEndpoint } from '@lvs/checks/core'
+import type { Protocol } from '@lvs/checks/parsers'
+import { findHabit, type HttpRequest, type ProxyVersion, type Target } from '@lvs/checks/probe'
+import { version } from '@lvs/checks/runtime'
+import { type Deadline, withinSeconds } from '@lvs/plugin'
+import type { Context } from '#agent/run-check.ts'
+import { type Exchanged, guessByGreeting, guessByPort, tryExchange } from './exchanges.ts'
+
+/** A port, and the page that its check would ask for. */
+export interface Door {
+  readonly vip: string
+  readonly port: number
+  readonly hostname?: string | undefined
+  readonly url?: string | undefined
+}
+
+export type Responder =
+  | { readonly kind: 'silent'; readonly reason: string }
+  | { readonly kind: 'tcp' | 'ssh'; readonly hasClosed?: true }
+  | ({ readonly kind: 'exchange' } & Exchanged)
+  | {
+      readonly kind: 'http' | 'https' | 'kubernetes'
+      readonly status: number
+      readonly isUntrusted?: boolean
+      /** It only answers after this header. */
+      readonly proxyProtocol?: ProxyVersion
+    }
+
+const seconds = { connection: 3, greeting: 0.5, redis: 1, page: 5 } as const
+
+/** These servers get no request: Redis would log an attack, a printer would print it, and a log server would store it. */
+const notForHttp: ReadonlySet<number> = new Set([
+  21, 23, 25, 53, 88, 110, 139, 143, 389, 445, 465, 514, 515, 587, 601, 636, 993, 995, 1433, 1521, 1883, 2003,
+  2049, 3260, 3306, 3389, 4222, 5044, 5060, 5061, 5432, 5433, 5666, 5671, 5672, 6379, 6380, 6432, 6514, 8883,
+  9042, 9092, 9100, 11211, 24224, 26379, 27017,
+])
+
+/** Finds out what answers at a port. It sends GET, perhaps after a PROXY header, only to a server that does not greet first. */
+export async function identify(door: Door, context: Context): Promise<Responder> {
+  const { probes, deadline } = context
+  const target: Target = { host: door.vip, port: door.port }
+  const opened = await probes.tcp({ target }, withinSeconds(seconds.connection, deadline))
+  if (!opened.ok) return { kind: 'silent', reason: opened.text }
+  const usual: Protocol | undefined = guessByPort(door.port)
+  const tried: Exchanged | undefined = usual && (await tryExchange(usual, target, context))
+  if (tried !== undefined && (tried.outcome.ok || notForHttp.has(door.port)))
+    return { kind: 'exchange', ...tried }
+  if (notForHttp.has(door.port)) return { kind: 'tcp' }
+  if (door.port !== 80 && door.port !== 443) {
+    const patience: number = Math.max(seconds.greeting, findHabit(door.port).greetingMs / 1000)
+    const heard = await probes.tcp({ target, expect: ['\n'] }, withinSeconds(patience, deadline))
+    if (heard.ok && heard.value.bytes > 0) {
+      const protocol: Protocol | undefined = guessByGreeting(heard.value.received)
+      if (protocol === undefined) return { kind: heard.value.received.startsWith('SSH-') ? 'ssh' : 'tcp' }
+      return { kind: 'exchange', ...(await tryExchange(protocol, target, context)) }
+    }
+  }
+  const plain: Responder = await requestPage(door, undefined, context)
+  if (!isRejection(plain)) return plain
+  for (const proxyProtocol of [1, 2] as const) {
+    const found: Responder = await requestPage(door, proxyProtocol, context)
+    if ('status' in found && !isRejection(found)) return { ...found, proxyProtocol }
+  }
+  return plain
+}
+
+/** A server that demands the PROXY protocol closes the connection, or answers 400. */
+function isRejection(responder: Responder): boolean {
+  return 'status' in responder ? responder.status === 400 : 'hasClosed' in responder
+}
+
+async function requestPage(
+  door: Door,
+  proxyProtocol: ProxyVersion | undefined,
+  context: Context,
+): Promise<Responder> {
+  const ask = (verify?: boolean, url = door.url) => {
+    const { target, ...request } = makeRequest({ ...door, url }, verify)
+    const soon: Deadline = withinSeconds(seconds.page, context.deadline)
+    return context.probes.http({ ...request, target: { ...target, proxyProtocol } }, soon)
+  }
+  // TLS comes first, because a port for HTTPS also answers a plain request: with 400.
+  const secure = door.port === 80 ? undefined : await ask(false)
+  if (secure?.ok === true) {
+    const verified = door.hostname === undefined ? undefined : await ask(true)
+    const isUntrusted: boolean = verified?.ok === false && verified.kind === 'untrusted'
+    const { headers, status } = secure.value
+    // A proxy that ends TLS may remove the headers.
+    const isApi: boolean =
+      headers.some(([name]) => /^(?:audit-id$|x-kubernetes-)/.test(name)) ||
+      (door.port % 10_000 === 6443 && (status === 401 || status === 403))
+    const ready = isApi ? await ask(false, '/readyz') : undefined
+    if (ready?.ok && [200, 401, 500].includes(ready.value.status))
+      return { kind: 'kubernetes', status: ready.value.status, isUntrusted }
+    return { kind: 'https', status, isUntrusted }
+  }
+  if (secure?.connection?.tls !== undefined) return { kind: 'tcp' }
+  if (proxyProtocol === undefined && (await isRedis(door, context))) {
+    const tried: Exchanged = await tryExchange('redis', { host: door.vip, port: door.port }, context)
+    return { kind: 'exchange', ...tried }
+  }
+  const plain = await ask()
+  if (!plain.ok) return plain.kind === 'timeout' ? { kind: 'tcp' } : { kind: 'tcp', hasClosed: true }
+  // The handshake also fails if the server expects a name or a certificate of the client.
+  if (plain.value.status === 400 && secure !== undefined && door.port % 1000 === 443) return { kind: 'tcp' }
+  return { kind: 'http', status: plain.value.status }
+}
+
+/** Redis logs a request with a Host header as an attack. Without this header, it only answers with an error. */
+async function isRedis({ vip: host, port }: Door, { probes, deadline }: Context): Promise<boolean> {
+  if (port % 1000 === 80 || port % 1000 === 443) return false
+  const request = { target: { host, port }, send: 'GET / HTTP/1.0\r\n\r\n', expect: ['\n'] }
+  const reply = await probes.tcp(request, withinSeconds(seconds.redis, deadline))
+  return reply.ok && reply.value.received.startsWith('-')
+}
+
+/** True if a real server accepts a connection from this host. */
+export async function acceptsConnection(server: string, { probes, deadline }: Context): Promise<boolean> {
+  const { host = '', port = 0 } = parseEndpoint(server) ?? {}
+  return (await probes.tcp({ target: { host, port } }, withinSeconds(seconds.connection, deadline))).ok
+}
+
+/** @param verify undefined: without TLS */
+function makeRequest({ vip, port, hostname, url = '/' }: Door, verify: boolean | undefined): HttpRequest {
+  const { host = vip, port: named = port } = parseEndpoint(hostname ?? '') ?? {}
+  const isUsual: boolean = named === (verify === undefined ? 80 : 443)
+  const header: string = formatEndpoint(host, named)
+  return {
+    target: { host: vip, port, ...(verify === undefined ? {} : { tls: { serverName: host, verify } }) },
+    method: 'GET',
+    path: url,
+    headers: [
+      ['Host', isUsual ? header.replace(/:\d+$/, '') : header],
+      ['User-Agent', `lvs-checks/${version}`],
+      ['Accept', '*/*'],
+    ],
+    readBody: false,
+    maxBody: 1,
+  }
+}

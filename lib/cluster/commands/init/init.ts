@@ -1,0 +1,121 @@
+import { basename, dirname, join } from 'node:path'
+import { fix } from '@lvs/checks/core'
+import type { Probes } from '@lvs/checks/probe'
+import { parseCommand } from '@lvs/checks/runtime'
+import { type Deadline, exitCodes, type Signal, spellAction } from '@lvs/plugin'
+import {
+  asksFor,
+  commonOptions,
+  defaultsOf,
+  type Result,
+  renderLine,
+  startDeadline,
+} from '@lvs/plugin/runner'
+import { clean, quote, quoteWord } from '@lvs/plugin/text'
+import type { Context, Loaders } from '#agent/run-check.ts'
+import { findCluster } from '#look/find-cluster.ts'
+import type { Surveying } from '#look/survey.ts'
+import { validateClusterName } from '#site/file/read-cluster.ts'
+import { readSite } from '#site/file/read-site.ts'
+import { clusterName, emptySite, type Site } from '#site/file/site.ts'
+import { clusterOptions } from '#site/options/options.ts'
+import { Refusal } from '#site/options/refusal.ts'
+import { expandWords } from '#site/options/typed-words.ts'
+import { makePlan } from '#site/plan/make-plan.ts'
+import { identifyDirectors, keepLogin, keepPorts, refuseSilent } from './directors.ts'
+import { type Draft, draftSite } from './draft.ts'
+import { initHelp } from './help.ts'
+import { type InitOptions, initOptions } from './options.ts'
+import { renderReport, renderSite } from './render.ts'
+import { isClosed, refuseExisting, writeSite } from './write.ts'
+
+/** What the command needs from the program around it. */
+interface InitSurroundings {
+  readonly checks: Loaders
+  readonly probes: Probes
+  readonly siteFolder: string
+}
+
+/** `lvs-checks init HOST …`: from the names of the directors to a site file. */
+export async function runInit(
+  words: readonly string[],
+  signal: Signal,
+  program: InitSurroundings,
+): Promise<Result> {
+  if (words.length === 0 || asksFor(initOptions, words, 'help'))
+    return { exitCode: exitCodes.UNKNOWN, stdout: initHelp() }
+  const parsed = parseCommand(initOptions, words, 'director')
+  if (!parsed.ok) return refuse(new Refusal(parsed.problem))
+  using deadline = startDeadline(parsed.values.timeout, signal)
+  try {
+    return { exitCode: exitCodes.OK, stdout: await init(parsed.values, program, deadline) }
+  } catch (error) {
+    if (error instanceof Refusal) return refuse(error)
+    throw error
+  }
+}
+
+async function init(options: InitOptions, program: InitSurroundings, deadline: Deadline): Promise<string> {
+  const { director, nrpe, replace } = options
+  const { checks, probes, siteFolder } = program
+  if (director.length === 0) throw new Refusal('no director is given: lvs-checks init lvs1 lvs2 --ssh')
+  const cluster: string = chooseName(options)
+  const given = await expandWords(
+    { ...defaultsOf({ ...commonOptions, ...clusterOptions }), ...options, cluster, config: director },
+    probes,
+  )
+  const { ssh } = given
+  if (given.site !== undefined)
+    throw new Refusal(`${quote(given.site)} is not a director`, [
+      fix(`To write this file, use -o ${quoteWord(given.site)}`),
+    ])
+  if (options['ssh-option'].length > 0 && !ssh) throw new Refusal('--ssh-option requires --ssh')
+  const path: string = options.out ?? join(siteFolder, `${cluster}.yaml`)
+  refuseExisting(path, replace)
+  const draft: Draft = await examineCluster(given, nrpe, path, { checks, probes, deadline })
+  writeSite(path, renderSite(draft), replace)
+  return renderReport(draft, { path, siteFolder, isClosed: isClosed(dirname(path)), needsSsh: ssh && nrpe })
+}
+
+/**
+ * Asks the directors, and tries their services.
+ * @param path where the site file will be
+ * @throws Refusal
+ */
+export async function examineCluster(
+  given: Surveying['options'],
+  isForNrpe: boolean,
+  path: string,
+  context: Context,
+): Promise<Draft> {
+  const { probes, deadline } = context
+  const found = await findCluster(given, context)
+  refuseSilent(found, probes)
+  const directors = await identifyDirectors(found, context)
+  const reached: Site = keepPorts(
+    { ...found.site, ssh: await keepLogin(found, directors, probes, deadline) },
+    directors,
+  )
+  const site: Site = isForNrpe ? { ...reached, transport: 'nrpe' } : reached
+  const draft: Draft = await draftSite(directors, site, reached, context)
+  if (deadline.signal.aborted)
+    throw new Refusal('init was stopped before it had examined all services', [fix('Use a larger -t')])
+  // Never write a file that the checks would refuse.
+  const sources = directors.map(({ name, address, ...source }) => ({ ...source, given: { name, address } }))
+  makePlan(sources, readSite(renderSite(draft), path))
+  return draft
+}
+
+function chooseName({ cluster, out = '' }: InitOptions): string {
+  validateClusterName(cluster)
+  const ofFile: string = basename(out).replace(/\.ya?ml$/, '')
+  return cluster ?? (clusterName.test(ofFile) ? ofFile : emptySite.cluster)
+}
+
+function refuse({ message, hint = [] }: Refusal): Result {
+  const actions: string[] = hint.map(each => `${clean(spellAction(each))}\n`)
+  return {
+    exitCode: exitCodes.UNKNOWN,
+    stdout: renderLine('LVS INIT', 'UNKNOWN', message) + actions.join(''),
+  }
+}

@@ -1,0 +1,37 @@
+import { file, flag, many, single, text, type Values } from '@lvs/plugin'
+import { commonOptions } from '@lvs/plugin/runner'
+import { commandTimeout, directorsOptions, helpOption } from '#site/options/directors-options.ts'
+
+export const initOptions = {
+  director: many(text('HOST', 'lvs1'), {
+    help: 'A director as [USER@]HOST[:PORT]. The port is that of NRPE, or of ssh with --ssh. --director itself can be omitted.',
+    section: 'Cluster',
+  }),
+  cluster: single(text('NAME', 'shop'), {
+    help: 'Name of the cluster. Default: that of the file in -o, or lvs.',
+    section: 'Cluster',
+  }),
+  'no-keepalived': {
+    ...directorsOptions['no-keepalived'],
+    help: 'The directors have no keepalived. init only needs this if the IPVS table of one is empty.',
+  },
+  ssh: directorsOptions.ssh,
+  nrpe: flag({
+    help: 'With --ssh: ask by ssh this time, but write a site file for NRPE.',
+    section: 'Agents',
+  }),
+  'ssh-option': directorsOptions['ssh-option'],
+  'check-nrpe': directorsOptions['check-nrpe'],
+  out: single(file, {
+    short: 'o',
+    help: 'Write this file. Default: /etc/lvs-checks/NAME.yaml.',
+    section: 'Output',
+  }),
+  replace: flag({ help: 'Replace the file if it exists.', section: 'Output' }),
+  timeout: commandTimeout,
+  'use-ipv4': commonOptions['use-ipv4'],
+  'use-ipv6': commonOptions['use-ipv6'],
+  help: helpOption,
+} as const
+
+export type InitOptions = Values<typeof initOptions>

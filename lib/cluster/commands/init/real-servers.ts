@@ -1,0 +1,88 @@
+import { Resolver } from 'node:dns/promises'
+import { familyOf, parseAddress } from '@lvs/checks/core'
+import { readTextFile, runInTurns } from '@lvs/checks/probe'
+import { type Deadline, raceDeadline, withinSeconds } from '@lvs/plugin'
+import type { Context } from '#agent/run-check.ts'
+import type { RealServerHost } from '#site/plan/hosts.ts'
+import type { SiteEntry } from './entry.ts'
+
+const validName: RegExp = /^[A-Za-z0-9][\w.:-]{0,63}$/
+
+/**
+ * Names the real servers. A name from DNS counts only if it cannot be that of another host.
+ * @param directors the addresses of each director, by its name: it may be its own real server
+ */
+export function nameRealServers(
+  servers: readonly RealServerHost[],
+  hostNames: ReadonlyMap<string, string>,
+  directors: ReadonlyMap<string, readonly string[]>,
+): SiteEntry<readonly string[]>[] {
+  const directorOf = new Map([...directors].flatMap(([name, own]) => own.map(each => [each, name] as const)))
+  const fullOf = ({ addresses }: RealServerHost): string => findFirst(addresses, hostNames) ?? ''
+  const byFull = Map.groupBy(servers, fullOf)
+  const byShort = Map.groupBy(byFull.keys(), shortOf)
+  const isOneHost = (same: readonly RealServerHost[]): boolean => {
+    const families = same.flatMap(({ addresses }) => addresses.map(familyOf))
+    return new Set(families).size === families.length
+  }
+  const chosen = new Map(
+    [...byFull].flatMap(([full, same]) => {
+      const name: string = byShort.get(shortOf(full))?.length === 1 ? shortOf(full) : full
+      const isUsable = validName.test(name) && !directors.has(name) && isOneHost(same)
+      return isUsable ? [[full, name] as const] : []
+    }),
+  )
+  const byName = Map.groupBy(
+    servers,
+    each => findFirst(each.addresses, directorOf) ?? chosen.get(fullOf(each)) ?? each.name,
+  )
+  return [...byName]
+    .map(([key, same]) => ({ key, value: same.flatMap(({ addresses }) => addresses) }))
+    .filter(({ key, value }) => validName.test(key) && value.length <= 16)
+}
+
+function findFirst(addresses: readonly string[], names: ReadonlyMap<string, string>): string | undefined {
+  return addresses.map(each => names.get(each)).find(each => each !== undefined)
+}
+
+/** `web1` for web1.example.com. A name such as 21.2.0.192.example.net stays whole. */
+function shortOf(name: string): string {
+  return /^[A-Za-z][^.]*/.exec(name)?.[0] ?? name
+}
+
+const lookUpSeconds: number = 3
+const hostsFileLimit: number = 16_000_000
+
+/** The names of some addresses, from /etc/hosts or reverse DNS. Slow name servers only cost names. */
+export async function findHostNames(
+  addresses: readonly string[],
+  { probes, deadline }: Context,
+): Promise<ReadonlyMap<string, string>> {
+  const hosts = await readTextFile('/etc/hosts', hostsFileLimit, probes)
+  const names: Map<string, string> = parseHosts(hosts.ok ? hosts.value : '')
+  const unnamed: string[] = addresses.filter(address => !names.has(address))
+  if (unnamed.length === 0) return names
+  // Nothing could stop the resolver of the system.
+  const resolver = new Resolver({ timeout: 1000, tries: 2 })
+  const soon: Deadline = withinSeconds(lookUpSeconds, deadline)
+  const lookUp = async (address: string): Promise<void> => {
+    const [name] = soon.signal.aborted ? [] : await resolver.reverse(address).catch(() => [])
+    if (name !== undefined) names.set(address, name)
+  }
+  await raceDeadline<unknown>(
+    soon,
+    () => resolver.cancel(),
+    settle => void runInTurns(unnamed, lookUp).then(settle),
+  )
+  return names
+}
+
+/** The first line of an address counts. */
+function parseHosts(text: string): Map<string, string> {
+  const pairs = text.split('\n').flatMap(line => {
+    const [first = '', name] = line.replace(/#.*/, '').trim().split(/\s+/, 2)
+    const address: string | undefined = parseAddress(first)?.text
+    return address === undefined || name === undefined ? [] : [[address, name] as const]
+  })
+  return new Map(pairs.toReversed())
+}

@@ -1,0 +1,147 @@
+import { dirname, resolve } from 'node:path'
+import { namesOf } from '@lvs/checks/core'
+import { renderLine } from '@lvs/plugin/runner'
+import { clean, count, joinWords, quoteWord } from '@lvs/plugin/text'
+import { flow } from '#site/plan/advice.ts'
+import { type Draft, mostEntries } from './draft.ts'
+import type { SiteEntry } from './entry.ts'
+
+const aboutUnreachable: string =
+  'This host cannot connect to their agents, so only the directors check them. Remove them here if it should.'
+
+const aboutUnused: string =
+  'An unused pool has no back end, and shows no client. It causes no alarm: remove it from unused-pools if it should work.'
+const aboutDoubtful: string = 'If no client needs a pool whose back ends are down, list it under unused-pools'
+
+const agentMark: string = ' # no agent yet: lvs-checks setup --real-servers removes this line'
+
+export function renderSite(draft: Draft): string {
+  const { settings, directors, vips, realServers, services } = draft
+  const hasCertificate: boolean = services.some(({ value }) => value?.check === 'https')
+  return `${[
+    '# Written by lvs-checks init. Change it as you like: lvs-checks docs site-file',
+    ...Object.entries(settings).map(([key, value]) => `${key}: ${flow(value)}`),
+    'directors:',
+    ...directors.map(each => `  - ${flow(each)}`),
+    ...renderSection('vips', vips),
+    ...renderSection('real-servers', realServers),
+    ...renderUnreachable(draft),
+    ...(services.length > 0 ? ['# Remove the services that clients do not use.'] : []),
+    ...(hasCertificate
+      ? ['# To verify a certificate, add its name: options: { hostname: www.example.com }']
+      : []),
+    ...renderSection('services', services),
+    ...renderUnusedPools(draft),
+  ].join('\n')}\n`
+}
+
+function renderUnusedPools({ unusedPools: { certain, doubtful } }: Draft): string[] {
+  return [
+    ...(certain.length === 0 ? [] : [`# ${aboutUnused}`, `unused-pools: ${flow(certain)}`]),
+    ...(doubtful.length === 0 ? [] : [`# ${aboutDoubtful}: ${clean(doubtful.join(', '))}`]),
+  ]
+}
+
+function renderUnreachable({ unreachable, withoutAgent = [] }: Draft): string[] {
+  const about: string[] = unreachable.length === 0 ? [] : [`# ${aboutUnreachable}`]
+  if (withoutAgent.length === 0)
+    return about.flatMap(line => [line, `unreachable-hosts: ${flow(unreachable)}`])
+  return [
+    ...about,
+    'unreachable-hosts:',
+    ...unreachable.map(name => `  - ${flow(name)}`),
+    ...withoutAgent.map(name => `  - ${flow(name)}${agentMark}`),
+  ]
+}
+
+/** The text of a site file in which these real servers have an agent. By default, all have one. */
+export function removeAgentMarks(text: string, names?: readonly string[]): string {
+  const isMark = (line: string): boolean =>
+    names?.some(name => line.trim() === `- ${flow(name)}${agentMark}`) ?? line.trimEnd().endsWith(agentMark)
+  const kept: string = text
+    .split('\n')
+    .filter(line => !isMark(line))
+    .join('\n')
+  return kept === text ? text : kept.replace(/^unreachable-hosts:\r?\n(?!(?:\s*#.*\n)*\s*- )/m, '')
+}
+
+function renderSection(name: string, entries: readonly SiteEntry<unknown>[]): string[] {
+  if (entries.length === 0) return []
+  const lines: string[] = entries.flatMap(({ key, value, note }) => {
+    // With a colon, an address would be a number for older readers of YAML.
+    const head: string = key.includes(':') ? JSON.stringify(key) : flow(key)
+    const line: string = value === undefined ? `# ${head}: { check: tcp }` : `${head}: ${flow(value)}`
+    return [...(note === undefined ? [] : [`  # ${clean(note)}`]), `  ${line}`]
+  })
+  return [`${name}:`, ...lines]
+}
+
+/** Where the file is, and how the user goes on. */
+interface Written {
+  readonly path: string
+  /** The folder in which `lvs-checks status` finds site files. */
+  readonly siteFolder: string
+  /** Only root may enter the folder of the file. */
+  readonly isClosed: boolean
+  /** The file is for NRPE, but only ssh is known to work. */
+  readonly needsSsh: boolean
+}
+
+const mostListed: number = 10
+
+/** What init has found, what the user should decide, and the next command. */
+export function renderReport(draft: Draft, written: Written): string {
+  const { realServers, unreachable } = draft
+  const { path, siteFolder, isClosed, needsSsh } = written
+  const sums = listFound(draft).flatMap(([noun, { length }]) =>
+    length === 0 && noun === 'real server' ? [] : count(length, noun),
+  )
+  const isFound: boolean = dirname(resolve(path)) === siteFolder && /\.ya?ml$/.test(path)
+  const status = ['lvs-checks status', isFound ? [] : `--site ${quoteWord(path)}`, needsSsh ? '--ssh' : []]
+  const lines: string[] = [
+    ...describeDraft(draft),
+    '',
+    ...(realServers.length === unreachable.length ? [] : ['install this package on the real servers too']),
+    ...(isClosed
+      ? [`let the monitoring system enter the folder: chmod o+x ${quoteWord(dirname(path))}`]
+      : []),
+    `check the cluster: ${status.flat().join(' ')}`,
+    'monitor it: lvs-checks docs guide',
+  ]
+  const head: string = renderLine('LVS INIT', 'OK', `wrote ${path}: ${joinWords(sums)}`)
+  return head + lines.map(line => `${line.startsWith(' ') ? '  ' : ''}${clean(line.trim())}\n`).join('')
+}
+
+function listFound({ directors, vips, realServers, services }: Draft): [noun: string, names: string[]][] {
+  return [
+    ['director', namesOf(directors)],
+    ['VIP', vips.map(({ key }) => key)],
+    ['real server', realServers.map(({ key }) => key)],
+    [
+      'service',
+      services.flatMap(({ key, value }) => (value ? key + (value.check ? ` (${value.check})` : '') : [])),
+    ],
+  ]
+}
+
+/** What the file contains, and what the user should decide there. */
+export function describeDraft(draft: Draft): string[] {
+  const { vips, unreachable, services, isCut } = draft
+  const cutOff = unreachable.length === 0 ? [] : [{ key: 'unreachable-hosts', note: aboutUnreachable }]
+  const { certain, doubtful } = draft.unusedPools
+  const pools = [
+    ...(certain.length === 0 ? [] : [{ key: joinWords(certain, mostListed), note: aboutUnused }]),
+    ...(doubtful.length === 0 ? [] : [{ key: joinWords(doubtful, mostListed), note: `${aboutDoubtful}.` }]),
+  ]
+  const notes = [...vips, ...cutOff, ...pools, ...services].flatMap(({ key, note }) =>
+    note === undefined ? [] : `  ${key}: ${note}`,
+  )
+  return [
+    ...listFound(draft).flatMap(([noun, names]) =>
+      names.length === 0 ? [] : `${noun}s: ${joinWords(names, mostListed)}`,
+    ),
+    ...(isCut ? [`The file lists only the first ${mostEntries} entries of each section.`] : []),
+    ...(notes.length === 0 ? [] : ['', 'decide in the file:', ...notes.slice(0, mostListed)]),
+    ...(notes.length > mostListed ? [`  and ${notes.length - mostListed} more`] : []),
+  ]
+}

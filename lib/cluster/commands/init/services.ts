@@ -1,0 +1,210 @@
+import { formatEndpoint, parseEndpoint } from '@lvs/checks/core'
+import { runInTurns } from '@lvs/checks/probe'
+import type { Context } from '#agent/run-check.ts'
+import type { WithoutDefault } from '#balancers/proxy/defaults.ts'
+import type { VirtualService } from '#site/file/directors.ts'
+import type { SiteOptions, SiteService } from '#site/file/site.ts'
+import type { LocalPort } from '#site/plan/listeners.ts'
+import { toLocalService } from '#site/plan/local-services.ts'
+import { asksForPage, callOverTcp, endpointOf, findPath } from '#site/plan/virtual-services.ts'
+import type { FoundService } from './entry.ts'
+import { chooseExchange } from './exchanges.ts'
+import { acceptsConnection, type Door, identify, type Responder } from './identify.ts'
+import { examineQuestion } from './questions.ts'
+
+interface ProxyPort extends LocalPort {
+  /** Its proxy has no website for a request without a name. */
+  readonly way?: WithoutDefault | undefined
+  /** It only leads to unused pools. */
+  readonly isIdle?: boolean
+  /** A back end on the directors listens on each address, and so on the VIP too. */
+  readonly isBackEnd?: boolean
+  /** Its back ends work, and choose the website themselves. */
+  readonly isPassedOn?: boolean
+}
+
+/** Connects to each service, and chooses the check that fits its answer. */
+export async function findServices(
+  balanced: readonly VirtualService[],
+  local: readonly ProxyPort[],
+  context: Context,
+): Promise<FoundService[]> {
+  const keys: ReadonlySet<string> = new Set(balanced.map(({ key }) => key))
+  const others = local.filter(({ vip, port }) => !keys.has(formatEndpoint(vip, port)))
+  const [virtual, programs, nameServers] = await Promise.all([
+    runInTurns(balanced, each => examineVirtualServer(each, context)),
+    runInTurns(others, each => examineLocalPort(each, context)),
+    runInTurns(
+      others.filter(({ vip, port }) => port === 53 && !keys.has(`${formatEndpoint(vip, port)}/udp`)),
+      each => examineNameServer(each, context),
+    ),
+  ])
+  const answering = programs.filter(each => each !== undefined)
+  const unused = new Set(balanced.flatMap(({ key, block }) => (block.isUnused ? key : [])))
+  return [
+    ...assignToMarks(balanced, virtual, answering).map(each =>
+      unused.has(each.key) ? omitIfUnasked(each) : each,
+    ),
+    ...nameServers.filter(each => each !== undefined),
+  ]
+}
+
+/** A line in the site file would declare that clients need this entry of the IPVS table. */
+function omitIfUnasked(found: FoundService): FoundService {
+  const { key, value = {}, answersAt } = found
+  if (answersAt !== undefined || Object.keys(value).length > 0) return found
+  return { key, value: undefined, note: 'The checks have seen no client of it. Add it if clients need it.' }
+}
+
+async function examineVirtualServer(virtual: VirtualService, context: Context): Promise<FoundService> {
+  const { key, service, block } = virtual
+  if (service.kind === 'fwmark')
+    return { key, value: {}, note: 'Add the address and the port that clients use.' }
+  const asked: FoundService | undefined = await examineQuestion(virtual, context)
+  if (asked !== undefined) return asked
+  if (block.protocol !== 'TCP') return { key, value: { check: 'none' } }
+  const endpoint = endpointOf(virtual)
+  if (endpoint === undefined) return { key, value: {}, note: 'Add a port that clients use.' }
+  const { hostname, url, realserver = [] } = callOverTcp(virtual, endpoint, { check: 'http' }).options
+  const door: Door = { ...endpoint, hostname: hostname?.toString(), url: url?.toString() }
+  const responder: Responder = await identify(door, context)
+  if (responder.kind === 'silent' && block.isUnused)
+    return {
+      key,
+      value: { check: 'none' },
+      note: `No client has used it, and it did not answer: ${responder.reason}. Remove check: none if it should work.`,
+    }
+  if (responder.kind === 'silent') return { key, value: {}, note: `It did not answer: ${responder.reason}.` }
+  // The health checks ask for a page, so this is a web server with a fault.
+  if (!('status' in responder) && findPath(block) !== undefined && asksForPage(virtual, endpoint.port))
+    return { key, value: {}, note: 'It did not answer a request for its page.', answersAt: door.vip }
+  const { value, note } = chooseCheck(responder, door)
+  const servers: string[] = [realserver].flat().map(String).slice(0, 4)
+  const accepted = await Promise.all(servers.map(each => acceptsConnection(each, context)))
+  if (servers.length === 0 || accepted.includes(true)) return { key, value, note, answersAt: door.vip }
+  const notes = [note ?? [], 'This host cannot connect to the real servers directly.'].flat()
+  return { key, value: { ...value, 'ask-real-servers': false }, note: notes.join(' '), answersAt: door.vip }
+}
+
+async function examineLocalPort(local: ProxyPort, context: Context): Promise<FoundService | undefined> {
+  const key: string = formatEndpoint(local.vip, local.port)
+  if (local.isIdle)
+    return {
+      key,
+      value: { check: 'none' },
+      note: 'Its pool is unused. Choose a check when it gets a server.',
+    }
+  if (local.isBackEnd)
+    return {
+      key,
+      value: undefined,
+      note: 'It is a back end of the proxy. Add it if clients use it directly.',
+    }
+  const { name: hostname, path: url } = local.way ?? {}
+  if (local.way !== undefined && (hostname ?? url) === undefined)
+    return { key, value: undefined, note: 'The proxy has no website there, only statistics or the like.' }
+  const door: Door = { ...local, hostname, url }
+  const responder: Responder = await identify(door, context)
+  if (responder.kind === 'ssh' && !local.isBound) return undefined
+  const ofRouter = local.isPassedOn && hostname === undefined ? chooseForRouter(responder) : undefined
+  if (ofRouter !== undefined) return { key, ...ofRouter, answersAt: local.vip }
+  if (responder.kind !== 'silent') {
+    const request = { ...(hostname && { hostname }), ...(url && { url }) }
+    return { key, ...chooseCheck(responder, door, request), answersAt: local.vip }
+  }
+  const note = `A director listens there, but it did not answer: ${responder.reason}. Add it if clients use it.`
+  return { key, value: undefined, note }
+}
+
+/** A healthy router, such as an ingress, answers 503 to a request without a name. No director knows its names. */
+function chooseForRouter(responder: Responder): { value: SiteService; note: string } | undefined {
+  if (!('status' in responder) || responder.kind === 'kubernetes' || responder.status !== 503)
+    return undefined
+  const { kind, proxyProtocol } = responder
+  const options: SiteOptions = {
+    ...(proxyProtocol && { 'proxy-protocol': `${proxyProtocol}` }),
+    ...(kind === 'https' && { ssl: true, 'no-verify': true }),
+  }
+  return {
+    value: { check: 'tcp', ...(Object.keys(options).length > 0 && { options }) },
+    note: `Its back ends answer 503 to a request without a name, so no page is checked. Write check: ${kind}, with the hostname of a website.`,
+  }
+}
+
+/** The directors describe only their TCP ports, but the clients of a name server use UDP. */
+async function examineNameServer(
+  { vip, port }: LocalPort,
+  context: Context,
+): Promise<FoundService | undefined> {
+  const key: string = `${formatEndpoint(vip, port)}/udp`
+  const found = await examineQuestion(toLocalService(key, vip, port, 'UDP'), context)
+  return found?.answersAt === undefined ? undefined : found
+}
+
+/** @param request the options that the check would not choose itself */
+function chooseCheck(
+  responder: Responder,
+  { url = '/' }: Door,
+  request: SiteOptions = {},
+): { value: SiteService; note?: string } {
+  if (responder.kind === 'exchange') return chooseExchange(responder)
+  if (!('status' in responder)) return { value: { check: 'tcp' } }
+  const { kind: check, status, isUntrusted, proxyProtocol } = responder
+  // A server that refuses a stranger works. But nobody may take an error of the server for the normal state.
+  const isRefusal: boolean = check !== 'kubernetes' && status >= 400 && status < 500
+  const options: NonNullable<SiteService['options']> = {
+    ...request,
+    ...(proxyProtocol && { 'proxy-protocol': `${proxyProtocol}` }),
+    ...(isRefusal && { expect: `${status}` }),
+    ...(isUntrusted && { 'no-verify': true }),
+  }
+  const notes: string[] = [
+    proxyProtocol !== undefined &&
+      'It demands the PROXY protocol. That is a fault unless its clients send it.',
+    isRefusal && `${url} answers ${status}. Replace expect with the url of a page that answers 200.`,
+    check === 'kubernetes'
+      ? status === 401 && 'It hides /readyz from strangers. Add options with a bearer-file or a client-cert.'
+      : status >= 500 &&
+        `${url} answers ${status}. If the service works, add options with its hostname or url.`,
+    isUntrusted === true && 'Its certificate is not trusted. Replace no-verify with ca-cert.',
+  ].filter(each => each !== false)
+  return {
+    value: { check, ...(Object.keys(options).length > 0 && { options }) },
+    ...(notes.length > 0 && { note: notes.join(' ') }),
+  }
+}
+
+/**
+ * A director that is a real server too listens on the port of its firewall mark. Then the service that answers at the VIP belongs
+ * to this mark, and is not a program beside IPVS.
+ * @param local the services that were found at the ports of the directors
+ */
+export function assignToMarks(
+  balanced: readonly VirtualService[],
+  found: readonly FoundService[],
+  local: readonly FoundService[],
+): FoundService[] {
+  const assigned = new Map<string, FoundService>()
+  const owners = new Map<FoundService, VirtualService>()
+  for (const virtual of balanced.filter(({ service }) => service.kind === 'fwmark')) {
+    const { key, block } = virtual
+    const ports = new Set(
+      block.realServers.flatMap(({ port, checkers }) => [port, ...checkers.map(each => each.port)]),
+    )
+    const [only, other] = local.filter(each => each.answersAt && ports.has(parseEndpoint(each.key)?.port))
+    if (only === undefined || other !== undefined) continue
+    const owner = owners.getOrInsert(only, virtual)
+    const place = { address: only.answersAt, port: parseEndpoint(only.key)?.port }
+    if (owner === virtual) assigned.set(key, { ...only, key, value: { ...place, ...only.value } })
+    else if (listAddresses(owner) === listAddresses(virtual))
+      assigned.set(key, { key, value: { check: 'none' }, note: `Another director calls it ${owner.key}.` })
+  }
+  return [...found.map(each => assigned.get(each.key) ?? each), ...local.filter(each => !owners.has(each))]
+}
+
+function listAddresses({ block }: VirtualService): string {
+  return block.realServers
+    .map(({ address }) => address)
+    .toSorted()
+    .join()
+}

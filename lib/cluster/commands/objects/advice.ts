@@ -1,0 +1,205 @@
+import { namesOf, parseAddress } from '@lvs/checks/core'
+import { newestVersion, unknownVersion } from '@lvs/checks/parsers'
+import { type Probes, readRoute, resolve } from '@lvs/checks/probe'
+import { type Deadline, withinSeconds } from '@lvs/plugin'
+import { clean, joinWords, quote, quoteWords } from '@lvs/plugin/text'
+import type { Copy, DirectorSource } from '#site/file/directors.ts'
+import type { Site } from '#site/file/site.ts'
+import { flow } from '#site/plan/advice.ts'
+import { listAgentUsers } from '#site/plan/agent-system.ts'
+import type { Advice, Plan, PlanHost } from '#site/plan/plan.ts'
+import type { Format } from './files.ts'
+import { allowedHosts } from './write/nrpe.ts'
+import { aboutBothUsers } from './write/sudoers.ts'
+
+const mostLines = 10
+
+export function renderNotes(notes: readonly string[]): string {
+  return notes.map(note => `Note: ${clean(note)}\n`).join('')
+}
+
+/** A plan, and the input from which it was made. */
+interface Planned {
+  readonly format: Format
+  readonly plan: Plan
+  readonly site: Site
+  readonly siteFile: string | undefined
+  readonly sources: readonly DirectorSource[]
+  readonly copies: readonly Copy[]
+  readonly isClassic: boolean
+}
+
+const assumedVersion = `\nThe copies were read as keepalived ${newestVersion} reads them. To test another version: check_keepalived_config --copy FILE --keepalived-version VERSION\n`
+
+export async function renderAdvice(planned: Planned, probes: Probes, deadline: Deadline): Promise<string> {
+  const { format, plan, site, siteFile, copies } = planned
+  return (
+    (await describeUnseenIncludes(copies, probes, deadline)) +
+    describeUnreadLines(copies) +
+    (planned.isClassic ? describeUnresolved(await listUnresolved(plan, deadline)) : '') +
+    describeLongWait(format, plan, site) +
+    renderMissingLines(await findMissingLines(planned, probes, deadline), site, siteFile) +
+    (format === 'sudoers' ? describeSudoUsers(plan, site) : '') +
+    (planned.sources.some(({ copy, description }) => copy && !description) ? assumedVersion : '')
+  )
+}
+
+/** Only the address of the monitoring host matters to the agents. */
+async function findMissingLines(planned: Planned, probes: Probes, deadline: Deadline): Promise<Advice[]> {
+  const { format, plan, site, sources } = planned
+  if (format === 'sudoers') return []
+  if (planned.isClassic) return [...plan.advice]
+  const monitoring = await adviseMonitoring(plan, site, probes, deadline)
+  if (format === 'nrpe') return monitoring
+  return [...(await adviseAddresses(sources, plan, deadline)), ...monitoring, ...plan.advice]
+}
+
+/** The lines that the site file lacks, as YAML to paste; empty if nothing is missing. */
+function renderMissingLines(advice: readonly Advice[], site: Site, file: string | undefined): string {
+  const bySection = Map.groupBy(advice, ({ section }) => section)
+  const blocks = [...bySection].flatMap(([section, missing]) => {
+    const own = Map.groupBy(missing, ({ why }) => why)
+    const hasSection = Object.keys(site[section] ?? {}).length > 0
+    const head = hasSection ? `# Below the line "${section}:" that you have:` : `${section}:`
+    return [head, ...[...own].flatMap(([why, each]) => [`  # ${why}:`, ...listLines(each)])]
+  })
+  if (blocks.length === 0) return ''
+  const instead = bySection.has('directors') ? ' instead of the files' : ''
+  const place =
+    file === undefined
+      ? `write these lines to site.yaml, and use --site site.yaml${instead}`
+      : `add to ${clean(file)}`
+  return `\nTo monitor everything, ${place}:\n\n${blocks.join('\n')}\n`
+}
+
+/** The sudoers file is the same for all hosts, so it may name a user that one of them does not need. */
+function describeSudoUsers(plan: Plan, site: Site): string {
+  if (listAgentUsers(plan, site).length < 2) return ''
+  const advice =
+    'If all hosts have the same system, add "system: debian" or "system: redhat" to the site file.'
+  return `\n${aboutBothUsers}\n${advice}\n`
+}
+
+function listLines(advice: readonly Advice[]): string[] {
+  const lines = advice.flatMap(each => each.lines).map(line => `  ${line}`)
+  const left = lines.length - mostLines
+  return left > 1 ? [...lines.slice(0, mostLines), `  # … and ${left} more`] : lines
+}
+
+/** NRPE refuses the monitoring host until its address is known. It is probably this one. */
+async function adviseMonitoring(
+  { hosts }: Plan,
+  site: Site,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Advice[]> {
+  if (site.transport === 'ssh' || allowedHosts(site).length > 0) return []
+  const agent = hosts.find(({ kind, address }) => kind !== 'VIP' && parseAddress(address) !== undefined)
+  // If the agents have only names, the default route shows the address of this host.
+  const route = await readRoute(agent?.address ?? '198.51.100.1', probes, deadline)
+  const address = (route.ok && route.value.source) || '192.0.2.5'
+  return [
+    {
+      section: 'monitoring',
+      why: 'NRPE refuses every host but its own. Name the monitoring host',
+      lines: [`- ${JSON.stringify(address)}`],
+    },
+  ]
+}
+
+/** The directors whose addresses are names that this host cannot resolve. */
+async function listUnresolved({ hosts }: Plan, deadline: Deadline): Promise<PlanHost[]> {
+  const directors = hosts.filter(({ kind }) => kind === 'director')
+  const soon = withinSeconds(5, deadline)
+  const found = await Promise.all(directors.map(({ address }) => resolve(address, undefined, soon)))
+  return directors.filter((_, at) => !found[at]?.ok)
+}
+
+function describeUnresolved(directors: readonly PlanHost[]): string {
+  if (directors.length === 0) return ''
+  const words: string = quoteWords(directors.flatMap(({ name }) => ['--host', `${name}=ADDRESS`]))
+  return `\nWarning: this host cannot resolve ${joinWords(namesOf(directors))}, so their checks would fail. Run this again with: ${words}\n`
+}
+
+/** Asks for the addresses of directors whose names this host cannot resolve. */
+async function adviseAddresses(
+  sources: readonly DirectorSource[],
+  plan: Plan,
+  deadline: Deadline,
+): Promise<Advice[]> {
+  const unresolved: PlanHost[] = await listUnresolved(plan, deadline)
+  if (unresolved.length === 0) return []
+  const lines = plan.hosts
+    .filter(({ kind }) => kind === 'director')
+    .map((host, at) => {
+      const address: string = unresolved.includes(host) ? 'ADDRESS' : host.address
+      return `- ${flow({ ...sources[at]?.given, name: host.name, address })}`
+    })
+  return [
+    {
+      section: 'directors',
+      why: 'Write the address of each director. This host cannot resolve its name',
+      lines,
+    },
+  ]
+}
+
+/** NRPE, Nagios and Icinga 2 all stop a check after this many seconds, by default. */
+const usualLimit = 60
+
+const timeLimits: Readonly<Partial<Record<Format, readonly [program: string, setting: string]>>> = {
+  nagios: ['Nagios', 'service_check_timeout in nagios.cfg'],
+  icinga2: ['Icinga 2', 'check_timeout in a template under templates.service'],
+  nrpe: ['NRPE', 'command_timeout in nrpe.cfg on each agent'],
+}
+
+/** Reports a time limit of the site file that has no effect until another program allows it too. */
+export function describeLongWait(format: Format, { services, whole, failover }: Plan, site: Site): string {
+  const [program, setting] = timeLimits[format] ?? []
+  const ofOptions = [...services, whole ?? [], failover ?? []]
+    .flat()
+    .filter(({ command }) => format !== 'nrpe' || command !== undefined)
+    .map(({ call }) => Number(call?.options.timeout) || 0)
+  const ofAgents: number = site[site.transport].timeout
+  const longest: number = ofOptions.reduce((one, other) => Math.max(one, other), ofAgents)
+  if (program === undefined || longest <= usualLimit) return ''
+  const name: string = longest === ofAgents ? `${site.transport}.timeout` : 'The option timeout'
+  return `\n${name} is ${longest} s, but ${program} stops a check after ${usualLimit} s by default.\nSet ${setting} to more than ${longest}.\n`
+}
+
+/**
+ * Names the patterns of includes that match nothing. Usually somebody has copied keepalived.conf, but not its folder, and
+ * nothing would monitor what is in there.
+ */
+export async function describeUnseenIncludes(
+  copies: readonly Copy[],
+  probes: Pick<Probes, 'configFiles'>,
+  deadline: Deadline,
+): Promise<string> {
+  const lines: string[] = []
+  for (const { path, id } of copies) {
+    const files = await probes.configFiles(path, id, deadline, unknownVersion, 'unknown')
+    const includes = files.ok ? [...files.value.sources.includes] : []
+    for (const [key, found] of includes) {
+      const pattern = quote(key.slice(key.indexOf('\0') + 1))
+      if (found.length === 0) lines.push(`  ${path} includes ${pattern}, but no file here matches it`)
+    }
+  }
+  if (lines.length === 0) return ''
+  const advice =
+    'If the directors have such files, put them beside the copy, as in /etc/keepalived. Otherwise nothing monitors what they contain.'
+  return `\n${lines.join('\n')}\n${advice}\n`
+}
+
+/** Names the directors that their file has no @ID line for. Nothing would monitor what is in these lines. */
+function describeUnreadLines(copies: readonly Copy[]): string {
+  const lines = copies.flatMap(({ path, id = '', unreadIds = [] }) =>
+    unreadIds.length === 0
+      ? []
+      : clean(`${path} has lines for ${joinWords(unreadIds, 10)}, but none for ${id}`),
+  )
+  if (lines.length === 0) return ''
+  const advice =
+    'If some of them are for this director, name its id: config-id in the site file, or --config-id.'
+  return `\n${lines.map(line => `  ${line}\n`).join('')}${advice}\n`
+}

@@ -1,0 +1,73 @@
+import { type Family, fix } from '@lvs/checks/core'
+import {
+  type DirectorSource,
+  listVirtualServices,
+  nameDirectors,
+  type VirtualService,
+} from '#site/file/directors.ts'
+import type { Site, SiteService } from '#site/file/site.ts'
+import { Refusal } from '#site/options/refusal.ts'
+import { listVips } from '#site/plan/hosts.ts'
+import { asksForPage, findPath } from '#site/plan/virtual-services.ts'
+import type { ObjectsOptions } from '../options.ts'
+import { allowedHosts } from '../write/nrpe.ts'
+
+interface Cluster {
+  readonly site: Site
+  readonly sources: readonly DirectorSource[]
+}
+
+/**
+ * The cluster in which each check notifies, and runs by NRPE as an ordinary user, who cannot read the firewall.
+ * @param hosts the values of --host
+ * @param family that of this host
+ * @throws Refusal
+ */
+export function toClassicCluster(
+  { site, sources }: Cluster,
+  hosts: ObjectsOptions['host'],
+  family: Family,
+): Cluster {
+  if (allowedHosts(site).length === 0)
+    throw new Refusal('NRPE must know the monitoring host', [fix('Add --monitoring with its address')])
+  const directors = nameDirectors(sources)
+  const balanced: VirtualService[] = listVirtualServices(directors)
+  const known: string[] = listVips(directors, balanced, site)
+  const [services, vips, servers] = [{ ...site.services }, { ...site.vips }, { ...site['real-servers'] }]
+  for (const each of balanced)
+    if (each.service.kind === 'address')
+      services[each.key] = chooseRequest(each, each.service.port, services[each.key])
+  const addresses = new Map<string, string>()
+  for (const { name, address } of hosts) {
+    if (directors.some(each => each.name === name) && !addresses.has(name)) addresses.set(name, address)
+    else if (known.includes(address)) vips[address] = { ...vips[address], name }
+    else servers[name] = [...(Object.hasOwn(servers, name) ? (servers[name] ?? []) : []), address]
+  }
+  const system: Family = site.system ?? family
+  return {
+    site: {
+      ...site,
+      services,
+      vips,
+      'real-servers': servers,
+      system,
+      transport: 'nrpe',
+      alarms: 'checks',
+      firewall: false,
+    },
+    sources: sources.map((source, at) => {
+      const address: string | undefined = addresses.get(directors[at]?.name ?? '')
+      return address === undefined ? source : { ...source, given: { ...source.given, address } }
+    }),
+  }
+}
+
+/**
+ * Each real server has a service of its own, so that of a VIP does not ask them. It only connects if the VIP may not serve the
+ * page of the health check: that page is on another port, or needs a query, which may be secret.
+ */
+function chooseRequest(service: VirtualService, port: number, given: SiteService | undefined): SiteService {
+  const path: string | undefined = findPath(service.block)
+  const isDoubtful: boolean = path !== undefined && (!asksForPage(service, port) || /[?#;]/.test(path))
+  return { 'ask-real-servers': false, ...(given ?? (isDoubtful && { check: 'tcp' })) }
+}

@@ -1,0 +1,268 @@
+import { mkdirSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { explainCommand, type Family, fix, look, systems } from '@lvs/checks/core'
+import { openStored } from '@lvs/checks/probe'
+import { type Check, parseCommand, type Surroundings } from '@lvs/checks/runtime'
+import { type Deadline, exitCodes, type Signal, state } from '@lvs/plugin'
+import { asksFor, type Result, renderText, startDeadline } from '@lvs/plugin/runner'
+import { advise, quote, quoteWords } from '@lvs/plugin/text'
+import { nameInCache } from '#look/last-known.ts'
+import type { Finding } from '#rules/findings.ts'
+import type { Copy, DirectorSource } from '#site/file/directors.ts'
+import { readCluster } from '#site/file/read-cluster.ts'
+import { refuseSkipped } from '#site/file/read-site.ts'
+import type { Site } from '#site/file/site.ts'
+import { siteFolder } from '#site/file/site-folder.ts'
+import { type Call, writeOption } from '#site/options/call.ts'
+import { monitoringSystems } from '#site/options/monitored.ts'
+import { Refusal, refuseAfter, refuseWithoutDirector } from '#site/options/refusal.ts'
+import { expandWords, siteEnding } from '#site/options/typed-words.ts'
+import type { Plan } from '#site/plan/plan.ts'
+import { renderAdvice, renderNotes } from './advice.ts'
+import { renderClassicFiles } from './classic/files.ts'
+import { validateClassicOptions } from './classic/options.ts'
+import { toClassicCluster } from './classic/site.ts'
+import { describeSteps } from './classic/steps.ts'
+import { describePlan, inspectFiles, publishFiles } from './describe.ts'
+import { type Format, formats, isForMetrics, type MetricsFormat } from './files.ts'
+import { objectsHelp } from './help.ts'
+import { type ObjectsOptions, objectsOptions } from './options.ts'
+import { planObjects } from './plan-objects.ts'
+import { readEarlier } from './publish/earlier.ts'
+import { removeFiles } from './remove.ts'
+import { findSources } from './sources.ts'
+import { chooseTransport, describeRespelledHosts } from './two-meanings.ts'
+import { renderGrafanaFiles } from './write/grafana.ts'
+import { describePrometheusSetup, joinPrometheusFiles, renderPrometheusFiles } from './write/prometheus.ts'
+import { renderFiles } from './write/render.ts'
+
+/** What the command needs from the program around it. */
+interface ObjectsSurroundings extends Pick<Surroundings, 'probes' | 'colour'> {
+  readonly checks: readonly Check[]
+  /** Runs a check by name. */
+  runCheck(argv: readonly string[], signal: Signal): Promise<Result>
+}
+
+/** `lvs-checks objects FORMAT …`: from the directors to the configuration of a monitoring system. */
+export async function runObjects(
+  words: readonly string[],
+  signal: Signal,
+  program: ObjectsSurroundings,
+): Promise<Result> {
+  const [word, ...rest] = words
+  const format = word === 'naemon' ? 'nagios' : word
+  if (format === undefined || asksFor(objectsOptions, words, 'help'))
+    return { exitCode: exitCodes.UNKNOWN, stdout: objectsHelp((await program.probes.thisHost()).family) }
+  try {
+    if (format.startsWith('-') || siteEnding.test(format))
+      throw new Refusal(`the first word must be the format: ${Object.keys(formats).join(', ')}`)
+    if (!isFormat(format))
+      throw new Refusal(`unknown format ${quote(format)}, ${advise(format, Object.keys(formats))}`)
+    const parsed = parseCommand(objectsOptions, rest, 'config')
+    if (!parsed.ok) throw new Refusal(parsed.problem)
+    const options: ObjectsOptions = await expandWords(parsed.values, program.probes)
+    using deadline = startDeadline(options.timeout, signal)
+    validateOptions(format, options)
+    if (options.remove) return show(await removeFiles(format, options, program.probes, deadline), program)
+    return await (isForMetrics(format)
+      ? makeMetricsFiles(format, options, program, deadline)
+      : makeObjects(format, options, program, deadline, word === 'naemon'))
+  } catch (error) {
+    if (error instanceof Refusal)
+      return show(state('UNKNOWN', error.message, { actions: error.hint, details: error.details }), program)
+    // No file of this format can contain one of the texts.
+    if (error instanceof RangeError) return show(state('UNKNOWN', error.message), program)
+    throw error
+  }
+}
+
+function isFormat(word: string): word is Format {
+  return Object.hasOwn(formats, word)
+}
+
+function validateOptions(format: Format, options: ObjectsOptions): void {
+  if (options.classic) validateClassicOptions(format, options)
+  else if (options.host.length > 0) throw new Refusal('--host requires --classic')
+  if (options.check && options.out === undefined) throw new Refusal('--check requires -o DIR')
+  if (options.check && options.remove) throw new Refusal('--check and --remove exclude each other')
+  if (options['textfile-folder'] !== undefined && format !== 'prometheus')
+    throw new Refusal('--textfile-folder requires the format prometheus')
+  if (format === 'prometheus' && options.out !== undefined && resolve(options.out) === siteFolder)
+    throw new Refusal(`lvs-checks status would read the rules in ${siteFolder} as a site file`, [
+      fix(`Use -o ${siteFolder}/prometheus`),
+    ])
+  if (options.verify && format === 'grafana')
+    throw new Refusal('Grafana cannot verify a file: remove --verify')
+  if (options.main !== undefined && isForMetrics(format))
+    throw new Refusal(`--main is for Nagios and Icinga 2, not for ${format}`)
+}
+
+/** No director is asked: the timer finds the hosts and services in each run. */
+async function makeMetricsFiles(
+  format: MetricsFormat,
+  options: ObjectsOptions,
+  program: ObjectsSurroundings,
+  deadline: Deadline,
+): Promise<Result> {
+  const { out, check, verify, replace } = options
+  const { site, named } = await readCluster(options, program.probes, deadline)
+  const { cluster } = refuseSkipped(site)
+  const isRules = format === 'prometheus'
+  if (isRules && named.length === 0) throw refuseWithoutDirector()
+  const files = isRules
+    ? renderPrometheusFiles(site, findFiles(options, named), options['textfile-folder'])
+    : renderGrafanaFiles(site)
+  if (out === undefined) {
+    const stderr = isRules
+      ? 'The timer and its service are comments here. To write all files, use -o DIR.\n'
+      : ''
+    return {
+      exitCode: exitCodes.OK,
+      stdout: isRules ? joinPrometheusFiles(files) : (files[0]?.text ?? ''),
+      stderr,
+    }
+  }
+  const publication = { folder: out, cluster, format, files }
+  const contents = `${isRules ? 'the alert rules and the timer' : 'the dashboard'} of ${cluster}`
+  if (check) return show(inspectFiles(publication, contents, { replace }), program)
+  const result = show(await publishFiles(publication, contents, { verify, replace }, deadline), program)
+  return isRules && result.exitCode === exitCodes.OK
+    ? append(result, describePrometheusSetup(cluster, out))
+    : result
+}
+
+async function makeObjects(
+  format: Exclude<Format, MetricsFormat>,
+  options: ObjectsOptions,
+  program: ObjectsSurroundings,
+  deadline: Deadline,
+  isNaemon: boolean,
+): Promise<Result> {
+  const { out, check, main, verify, replace, classic, monitoring } = options
+  const { site: asked, sources: found, notes } = await findSources(format, options, program.probes, deadline)
+  const earlier = readEarlier({ folder: out, main, cluster: asked.cluster, format })
+  const chosen = chooseTransport(format, asked, options.ssh, earlier)
+  const given: Site = {
+    ...asked,
+    transport: chosen.transport,
+    monitoring: monitoring.length > 0 ? [...monitoring] : asked.monitoring,
+    system: options.system ?? asked.system,
+  }
+  const family: Family = (await program.probes.thisHost()).family ?? 'debian'
+  const cluster = { site: given, sources: found }
+  const { site, sources } = classic ? toClassicCluster(cluster, options.host, family) : cluster
+  const copies = sources.flatMap(({ given, copy, description }) =>
+    copy && !description ? { given, ...copy } : [],
+  )
+  if (!options.anyway) for (const copy of copies) await refuseFaulty(copy, program, deadline)
+  const checks = new Map(program.checks.map(each => [each.name, each]))
+  const clusterOptions = findFiles(options, sources)
+  const plan: Plan = planObjects(
+    format,
+    { site, sources },
+    classic ? undefined : clusterOptions,
+    checks,
+    earlier.hosts,
+  )
+  const files = classic
+    ? renderClassicFiles(format, plan, site, checks)
+    : renderFiles(format, plan, site, checks, earlier.needsCommand)
+  const publication = { folder: out ?? '', cluster: site.cluster, format, files, main }
+  const remarks = renderNotes([
+    ...notes,
+    ...plan.notes,
+    ...(classic ? [] : chosen.notes),
+    ...describeRespelledHosts(plan, earlier),
+  ])
+  const contents: string = describePlan(plan)
+  if (check) return append(show(inspectFiles(publication, contents, { replace }), program), remarks)
+  const planned = { format, plan, site, siteFile: options.site, sources, copies, isClassic: classic }
+  const advice = remarks + (await renderAdvice(planned, program.probes, deadline))
+  if (out === undefined)
+    return { exitCode: exitCodes.OK, stdout: files.map(({ text }) => text).join('\n'), stderr: advice }
+  if (classic) makeDirectory(out)
+  const result = show(await publishFiles(publication, contents, { verify, replace }, deadline), program)
+  if (result.exitCode !== exitCodes.OK) return result
+  if (classic)
+    return append(result, advice + describeSteps(plan, site, publication, systems[family], isNaemon))
+  const system = monitoringSystems.find(each => each === format)
+  if (system === undefined) return append(result, advice)
+  const file = openStored('objectsCommand', nameInCache(options, site.cluster, system), program.probes)
+  await file.save(writeCommand(system, options, sources))
+  const note: string = file.failure ? `note: alarms cannot show this command: ${file.failure.text}\n` : ''
+  return append(result, advice + note)
+}
+
+function makeDirectory(path: string): void {
+  try {
+    mkdirSync(path, { recursive: true })
+  } catch (error) {
+    throw refuseAfter('create', path, error)
+  }
+}
+
+function append(result: Result, text: string): Result {
+  return { ...result, stdout: result.stdout + text }
+}
+
+/** The options with which check_lvs_cluster finds the same cluster, from any folder. */
+function findFiles(options: ObjectsOptions, sources: readonly DirectorSource[]): Call['options'] {
+  const { site, cluster, config, 'config-id': ids, ssh, 'ssh-option': way, 'check-nrpe': program } = options
+  const directors = config.map((word, at) => {
+    const { given, copy } = sources[at] ?? {}
+    return copy === undefined
+      ? word
+      : `${given?.name === undefined ? '' : `${given.name}=`}${resolve(copy.path)}`
+  })
+  return {
+    ...(site === undefined ? {} : { site: resolve(site) }),
+    ...(cluster === undefined ? {} : { cluster }),
+    ...(config.length === 0 ? {} : { config: directors }),
+    ...(ids.length === 0 ? {} : { 'config-id': ids }),
+    ...(options['no-keepalived'] && { 'no-keepalived': true }),
+    ...(ssh ? { ssh } : {}),
+    ...(way.length === 0 ? {} : { 'ssh-option': way }),
+    ...(program === undefined ? {} : { 'check-nrpe': program.includes('/') ? resolve(program) : program }),
+  }
+}
+
+/** This call, for the service that asks to repeat it. */
+function writeCommand(format: Format, options: ObjectsOptions, sources: readonly DirectorSource[]): string {
+  const { out = '', main } = options
+  const all = { ...findFiles(options, sources), out: resolve(out), ...(main && { main: resolve(main) }) }
+  const words = Object.entries(all).flatMap(([name, value]) =>
+    writeOption(name, objectsOptions[name as keyof ObjectsOptions], value),
+  )
+  return quoteWords(['lvs-checks', 'objects', format, ...words])
+}
+
+function show(finding: Finding, { colour }: ObjectsSurroundings): Result {
+  return {
+    exitCode: exitCodes[finding.state],
+    stdout: renderText(finding, {
+      service: 'LVS OBJECTS',
+      isWhole: true,
+      verbosity: 1,
+      colour,
+      explainCommand,
+    }),
+  }
+}
+
+/** If keepalived does not understand a file as its author meant it, part of the cluster would not be monitored. */
+async function refuseFaulty(
+  { path, given, id }: Copy & Pick<DirectorSource, 'given'>,
+  program: ObjectsSurroundings,
+  deadline: Deadline,
+): Promise<void> {
+  const words = ['check_keepalived_config', path, '--copy', ...(id === undefined ? [] : ['--config-id', id])]
+  // If the user has not named the id, describeUnreadLines() reports that no line is for it.
+  const excuse = given['config-id'] === undefined ? ['--state', 'config-id=ok'] : []
+  const { exitCode, stdout } = await program.runCheck([...words, ...excuse], deadline.signal)
+  if (exitCode !== exitCodes.CRITICAL && exitCode !== exitCodes.UNKNOWN) return
+  const [line = ''] = stdout.split(/ \||\n/, 1)
+  throw new Refusal(line.replace(/^[A-Z ]+ - /, ''), [
+    fix('Correct it, or use --anyway'),
+    look('All problems', `lvs-checks ${quoteWords(words)} -v`),
+  ])
+}

@@ -1,0 +1,109 @@
+import { families, parseAddress } from '@lvs/checks/core'
+import { choice, file, flag, type Kind, many, single, type Values } from '@lvs/plugin'
+import { doubtText, name as hostName, network } from '#site/file/site-values.ts'
+import { commandTimeout, directorsOptions, helpOption } from '#site/options/directors-options.ts'
+import { type Format, usualTextfileFolder } from './files.ts'
+
+/** A unit of systemd contains it in several places, each with its own rules for quotes. */
+const plainFolder: Kind<string> = {
+  placeholder: 'DIR',
+  expected: 'a full path of letters, digits and _ . + -',
+  example: '/var/lib/node_exporter/textfile_collector',
+  parse: value => (/^\/[\w./+-]+$/.test(value) ? value : undefined),
+}
+
+const allowedHost: Kind<string> = {
+  placeholder: 'ADDRESS',
+  expected: 'an address, a network or a host name',
+  example: '192.0.2.100',
+  parse: value => (network.safeParse(value).success && !doubtText('network', value) ? value : undefined),
+}
+
+const namedHost: Kind<{ readonly name: string; readonly address: string }> = {
+  placeholder: 'NAME=ADDRESS',
+  expected: 'a host name and an IP address',
+  example: 'web1=192.0.2.21',
+  parse(value) {
+    const [, name = '', text = ''] = /^(.*?)=(.*)$/.exec(value) ?? []
+    const address: string | undefined = parseAddress(text)?.text
+    return address !== undefined && hostName.safeParse(name).success ? { name, address } : undefined
+  },
+}
+
+export const objectsOptions = {
+  ...directorsOptions,
+  ssh: { ...directorsOptions.ssh, since: '0.6.0' },
+  'ssh-option': { ...directorsOptions['ssh-option'], since: '0.6.0' },
+  'check-nrpe': { ...directorsOptions['check-nrpe'], since: '0.6.0' },
+  offline: flag({
+    help: 'Ask no director. Use the copies of the site file, or else the last known descriptions.',
+    section: 'Cluster',
+    since: '0.6.0',
+  }),
+  anyway: flag({
+    help: 'Continue if check_keepalived_config is CRITICAL for a copy. Whatever keepalived ignores is then not monitored.',
+    section: 'Cluster',
+  }),
+  classic: flag({
+    help: 'Write only the six checks, as services that notify by themselves, and the NRPE file of each host. You may edit the files.',
+    section: 'Output',
+    since: '0.14.0',
+  }),
+  host: many(namedHost, {
+    help: 'With --classic: the address of a director, or the name of a real server or a VIP. Repeat a name for each address of its host.',
+    section: 'Cluster',
+    since: '0.14.0',
+  }),
+  monitoring: many(allowedHost, {
+    help: 'Address of the monitoring host, which NRPE must allow. Default: monitoring in the site file.',
+    section: 'Agents',
+    since: '0.14.0',
+  }),
+  system: single(choice(...families), {
+    help: 'Distribution family of the directors and real servers. Default: system in the site file. With --classic: that of this host.',
+    section: 'Agents',
+    since: '0.14.0',
+  }),
+  out: single(
+    { ...file, placeholder: 'DIR' },
+    {
+      short: 'o',
+      help: 'Write the files to this folder. Default: print them.',
+      section: 'Output',
+    },
+  ),
+  check: flag({
+    help: 'Write nothing, but return WARNING if the files in the folder are out of date.',
+    section: 'Output',
+  }),
+  remove: flag({
+    help: 'Remove the generated files of the cluster from the folder. Ask no director.',
+    section: 'Output',
+    since: '0.12.0',
+  }),
+  main: single(file, {
+    help: 'Main configuration file of Nagios or Icinga 2, which verifies the new files together with all others. Default: that of the distribution.',
+    section: 'Output',
+  }),
+  verify: flag({ help: 'Write nothing if the new files cannot be verified.', section: 'Output' }),
+  replace: flag({ help: 'Replace generated files that were changed by hand.', section: 'Output' }),
+  'textfile-folder': single(plainFolder, {
+    help: `For prometheus: the folder that the textfile collector of node_exporter reads. Default: ${usualTextfileFolder}.`,
+    section: 'Output',
+    since: '0.10.0',
+  }),
+  timeout: commandTimeout,
+  help: helpOption,
+} as const
+
+export type ObjectsOptions = Values<typeof objectsOptions>
+
+/** For the help, the man page and shell completion. */
+export const formatSummaries: Readonly<Record<Format, string>> = {
+  nagios: 'hosts, services, groups, dependencies and commands for Nagios Core; naemon is another name',
+  icinga2: 'the same for Icinga 2, with a zone for satellites if the site file names some',
+  nrpe: 'commands for the NRPE agents, one file for each director and real server',
+  sudoers: 'a file for /etc/sudoers.d with the commands that the agents run as root',
+  prometheus: 'alert rules, and a timer of systemd that writes the metrics for node_exporter',
+  grafana: 'a dashboard for these metrics',
+}

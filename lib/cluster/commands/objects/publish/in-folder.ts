@@ -1,0 +1,37 @@
+import { closeSync, constants, openSync, readlinkSync } from 'node:fs'
+import { basename, dirname } from 'node:path'
+import { fix } from '@lvs/checks/core'
+import { codeOf } from '@lvs/plugin/text'
+import { quotePath, Refusal, refuseAfter } from '#site/options/refusal.ts'
+
+/**
+ * Runs a step on a file, through its folder, which is opened first. Root may write in a folder of another user: if that
+ * user puts a symbolic link in the way, the step still does not leave the folder (docs/dev/adr/0011).
+ * @param path absolute, and without symbolic links in its folders
+ * @param step `place` is the file in the opened folder, `folder` the descriptor of that folder
+ */
+export function inFolderOf<T>(path: string, step: (place: string, folder: number) => T): T {
+  const folder = dirname(path)
+  const descriptor = open(folder)
+  try {
+    const opened = `/proc/self/fd/${descriptor}`
+    const real = readlinkSync(opened)
+    if (real !== folder)
+      throw new Refusal(`${quotePath(folder)} leads to ${quotePath(real)}`, [
+        fix('Replace the symbolic link by a folder'),
+      ])
+    return step(`${opened}/${basename(path)}`, descriptor)
+  } finally {
+    closeSync(descriptor)
+  }
+}
+
+function open(folder: string): number {
+  try {
+    return openSync(folder, constants.O_RDONLY | constants.O_DIRECTORY)
+  } catch (error) {
+    if (codeOf(error) === 'ENOTDIR')
+      throw new Refusal(`${quotePath(folder)} is not a folder`, [fix('Use another one')])
+    throw refuseAfter('open', folder, error)
+  }
+}

@@ -1,0 +1,39 @@
+import { statSync } from 'node:fs'
+import { createServer, type Server } from 'node:net'
+import { fix } from '@lvs/checks/core'
+import { pause } from '@lvs/checks/probe'
+import type { Deadline } from '@lvs/plugin'
+import { codeOf } from '@lvs/plugin/text'
+import { quotePath, Refusal } from '#site/options/refusal.ts'
+
+/** A name that no other folder of this machine has. */
+export function keyOf(folder: string): string {
+  const { dev, ino } = statSync(folder)
+  return `lvs-checks-${dev}-${ino}`
+}
+
+/**
+ * Waits until no other run writes to a folder, and locks it until the returned function is called. The lock is a socket
+ * without a file, which the kernel removes with the process, even after SIGKILL. Runs in other network namespaces do not
+ * see it: then commit() still refuses to replace a file that has changed.
+ */
+export async function lockFolder(folder: string, deadline: Deadline): Promise<() => void> {
+  for (;;) {
+    const server = await listen(`\0${keyOf(folder)}`)
+    if (server !== undefined) return () => server.close()
+    if (deadline.signal.aborted)
+      throw new Refusal(`another run writes to ${quotePath(folder)}`, [
+        fix('Wait until it has finished, then run this again'),
+      ])
+    await pause(50, deadline)
+  }
+}
+
+/** Resolves to undefined if another process has the socket. */
+function listen(name: string): Promise<Server | undefined> {
+  const { promise, resolve, reject } = Promise.withResolvers<Server | undefined>()
+  const server = createServer(socket => socket.destroy())
+  server.once('error', error => (codeOf(error) === 'EADDRINUSE' ? resolve(undefined) : reject(error)))
+  server.listen(name, () => resolve(server))
+  return promise
+}

@@ -1,0 +1,48 @@
+import type { Hint } from '@lvs/checks/core'
+import type { Refusal } from '#site/options/refusal.ts'
+import type { Format, GeneratedFile } from '../files.ts'
+
+/** All files of a cluster for one monitoring system. Files of an earlier run that are not among them are removed. */
+export interface Publication {
+  readonly folder: string
+  readonly cluster: string
+  readonly format: Format
+  /** In the order in which they are put in place: a file comes after those that it refers to. */
+  readonly files: readonly GeneratedFile[]
+  /** The main configuration file of the monitoring system. Default: the first that exists of the usual ones. */
+  readonly main?: string
+  /** Also removes the files for every cluster, unless another cluster has files in the folder. */
+  readonly removesShared?: boolean
+}
+
+export interface PublishSettings {
+  /** Replace files of this cluster that were changed by hand. */
+  readonly replace?: boolean
+  /** Refuse files that cannot be verified. */
+  readonly verify?: boolean
+  /** The program that verifies, by name or absolute path. */
+  readonly program?: string
+  /** Constants for Icinga 2, as in `icinga2 daemon -D NAME=VALUE`. */
+  readonly constants?: readonly string[]
+}
+
+/**
+ * Whether the monitoring system accepts the new files. `command` is what verifies them on the command line.
+ * publish() moves `remarks` to those of the report.
+ */
+export type Verification = { readonly remarks?: readonly string[] } & (
+  | { readonly kind: 'verified'; readonly command: string }
+  | { readonly kind: 'unverified'; readonly command: string; readonly reason: string; readonly hint?: Hint }
+  /** No file changes, or something was refused before. */
+  | { readonly kind: 'unasked' }
+)
+
+/** What a run has done or would do. Paths are relative to the folder. If something was refused, no file has changed. */
+export interface PublishReport {
+  readonly written: readonly string[]
+  readonly unchanged: readonly string[]
+  readonly removed: readonly string[]
+  readonly refused: readonly Refusal[]
+  readonly remarks: readonly string[]
+  readonly verification: Verification
+}

@@ -1,0 +1,130 @@
+import { realpathSync, statSync } from 'node:fs'
+import { relative } from 'node:path'
+import { fix } from '@lvs/checks/core'
+import type { Deadline } from '@lvs/plugin'
+import { codeOf, quoteWord, quoteWords } from '@lvs/plugin/text'
+import { quotePath, Refusal, refuseAfter } from '#site/options/refusal.ts'
+import { lockFolder } from './lock.ts'
+import type { Publication, PublishReport, PublishSettings, Verification } from './publication.ts'
+import { commit, remove, stage } from './staging.ts'
+import { type Survey, survey } from './survey.ts'
+import { removeScratch } from './temporary-files.ts'
+import type { Candidate } from './verification.ts'
+
+/** What publish() would do, without the verification. Nothing is written. */
+export function inspect(publication: Publication, settings: PublishSettings = {}): PublishReport {
+  try {
+    const folder = findFolder(publication.folder)
+    return reportOf(survey(publication, settings, folder), folder)
+  } catch (error) {
+    return refuse(error, publication)
+  }
+}
+
+/**
+ * Writes the files of a publication. The monitoring system verifies the new files together with its whole configuration
+ * first, and only then are they renamed into their places. So a reload never reads a broken configuration. If anything
+ * is refused, or the deadline ends the run before the first rename, no file changes.
+ */
+export async function publish(
+  publication: Publication,
+  deadline: Deadline,
+  settings: PublishSettings = {},
+): Promise<PublishReport> {
+  try {
+    const folder = findFolder(publication.folder)
+    const unlock = await lockFolder(folder, deadline)
+    try {
+      const found = survey(publication, settings, folder)
+      for (const path of found.leftovers) remove(path)
+      if (found.refused.length > 0 || found.changes.length + found.removals.length === 0)
+        return reportOf(found, folder)
+      return await replace({ publication, settings, survey: found, folder, deadline })
+    } finally {
+      removeScratch(folder)
+      unlock()
+    }
+  } catch (error) {
+    return refuse(error, publication)
+  }
+}
+
+async function replace(candidate: Candidate): Promise<PublishReport> {
+  const { survey: found, settings, folder, deadline } = candidate
+  const discard = stage(found.changes)
+  try {
+    const { remarks = [], ...verification } = await verify(candidate).catch(error =>
+      blameCopies(error, found),
+    )
+    if (verification.kind === 'unverified' && settings.verify === true)
+      throw new Refusal(`the new files cannot be verified: ${verification.reason}`, [
+        fix('Run this without --verify, then verify them yourself', `${verification.command}`),
+      ])
+    if (deadline.signal.aborted)
+      throw new Refusal('this run was stopped or took too long', [fix('Run this again')])
+    commit(found.changes, found.removals)
+    return reportOf({ ...found, remarks: [...found.remarks, ...remarks] }, folder, verification)
+  } finally {
+    discard()
+  }
+}
+
+/** The monitoring system may reject the new files because it still reads those of a run for another folder. */
+function blameCopies(error: unknown, { copies }: Survey): never {
+  if (!(error instanceof Refusal) || error.hint !== undefined || copies.length === 0) throw error
+  const hint = [
+    fix('An earlier run has made the same files in another place'),
+    fix('Remove them', `rm ${quoteWords(copies)}`),
+  ]
+  throw new Refusal(error.message, hint, error.details)
+}
+
+/** A module is loaded only if its monitoring system is asked. The user installs and verifies editable files. */
+async function verify(candidate: Candidate): Promise<Verification> {
+  if (candidate.publication.files.some(({ isEditable }) => isEditable)) return { kind: 'unasked' }
+  switch (candidate.publication.format) {
+    case 'nagios':
+      return (await import('./verify-nagios.ts')).verifyNagios(candidate)
+    case 'icinga2':
+      return (await import('./verify-icinga2.ts')).verifyIcinga2(candidate)
+    case 'sudoers':
+      return (await import('./verify-sudoers.ts')).verifySudoers(candidate)
+    case 'prometheus':
+      return (await import('./verify-prometheus.ts')).verifyPrometheus(candidate)
+    case 'grafana':
+    case 'nrpe':
+      // They cannot verify a file. renderNrpe() has refused lines that it would cut.
+      return { kind: 'unasked' }
+  }
+}
+
+/** The folder without symbolic links. */
+function findFolder(folder: string): string {
+  const stats = statSync(folder, { throwIfNoEntry: false })
+  if (stats === undefined)
+    throw new Refusal(`${quotePath(folder)} does not exist`, [
+      fix('Create it', `mkdir -p ${quoteWord(folder)}`),
+    ])
+  if (!stats.isDirectory()) throw new Refusal(`${quotePath(folder)} is not a folder`)
+  return realpathSync(folder)
+}
+
+function reportOf(
+  { changes, unchanged, removals, refused, remarks }: Survey,
+  folder: string,
+  verification: Verification = { kind: 'unasked' },
+): PublishReport {
+  if (refused.length > 0) return refusedReport(refused, remarks)
+  const namesOf = (places: Survey['removals']) => places.map(({ path }) => relative(folder, path))
+  return { written: namesOf(changes), unchanged, removed: namesOf(removals), refused, remarks, verification }
+}
+
+function refusedReport(refused: readonly Refusal[], remarks: readonly string[] = []): PublishReport {
+  return { written: [], unchanged: [], removed: [], refused, remarks, verification: { kind: 'unasked' } }
+}
+
+/** Anything but a refusal or a failed system call is a mistake in this program. */
+function refuse(error: unknown, { folder }: Publication): PublishReport {
+  if (codeOf(error) === '' && !(error instanceof Refusal)) throw error
+  return refusedReport([refuseAfter('write to', folder, error)])
+}

@@ -1,0 +1,167 @@
+import {
+  chmodSync,
+  chownSync,
+  existsSync,
+  mkdirSync,
+  readlinkSync,
+  realpathSync,
+  statSync,
+  symlinkSync,
+} from 'node:fs'
+import { userInfo } from 'node:os'
+import { basename, dirname, join, relative } from 'node:path'
+import { look } from '@lvs/checks/core'
+import { readFile } from '@lvs/checks/probe'
+import type { Deadline } from '@lvs/plugin'
+import { clean, quoteWord, shorten } from '@lvs/plugin/text'
+import { Refusal, refuseAfter } from '#site/options/refusal.ts'
+import type { Verification } from './publication.ts'
+import { listFolder } from './survey.ts'
+import { isTemporary, makeScratch } from './temporary-files.ts'
+import {
+  ask,
+  type Candidate,
+  commandLine,
+  type FileSwap,
+  findId,
+  isInstalled,
+  linesFrom,
+  refuseRemoval,
+  swapOf,
+} from './verification.ts'
+
+export const usualIcingaMain = '/etc/icinga2/icinga2.conf'
+const isRoot = process.getuid?.() === 0
+const dumpLimit = 256 * 1024 * 1024
+
+/**
+ * Lets `icinga2 daemon -C` read the configuration as it will be. It reads its certificates and the objects of its API
+ * in their places, and writes its reports to a folder of this run.
+ */
+export async function verifyIcinga2(candidate: Candidate): Promise<Verification> {
+  const { publication, settings, survey, folder, deadline } = candidate
+  const { program = 'icinga2', constants = [] } = settings
+  const { main = usualIcingaMain } = publication
+  const command = commandLine(program, 'daemon', '-C', '-c', main)
+  const unverified = (reason: string) => ({ kind: 'unverified', command, reason }) as const
+  if (!isInstalled(program)) return unverified('Icinga 2 is not installed on this host')
+  if (publication.main === undefined && !existsSync(main))
+    return unverified('Icinga 2 is not configured on this host')
+  const realMain = findMain(main)
+  const from = dirname(realMain)
+  if (!isBelow(folder, from)) return unverified(`${folder} is not in the configuration folder of ${main}`)
+
+  const defines = constants.flatMap(constant => ['-D', constant])
+  const scratch = await makeRoom(candidate, program, realMain, defines)
+  const [to, cache] = [join(scratch, 'config'), join(scratch, 'cache')]
+  const swap = swapOf(survey)
+  linkConfig(from, to, swap)
+  // ZonesDir does not follow ConfigDir (2.13.6, measured). Icinga writes a report to LogDir if it crashes.
+  const places = { ConfigDir: to, ZonesDir: join(to, 'zones.d'), CacheDir: cache, LogDir: cache }
+  const argv = [
+    ...['daemon', '-C', '-c', join(to, basename(realMain))],
+    ...defines,
+    ...Object.entries(places).flatMap(([name, path]) => ['-D', `Configuration.${name}=${path}`]),
+    ...(await ownAccount(deadline)),
+  ]
+  const { exitCode, stdout, stderr } = await ask(program, argv, deadline)
+  const report = `${stdout}\n${stderr}`.replaceAll(to, from)
+  if (exitCode !== 0) {
+    const errors = linesFrom(report, /\bcritical\//)
+    if (publication.files.length === 0) throw refuseRemoval('Icinga 2', errors)
+    throw new Refusal('Icinga 2 rejects the new files', undefined, errors)
+  }
+  const paths = [...swap.replaced.keys()]
+  const warnings = report
+    .split('\n')
+    .filter(line => /\bwarning\//.test(line) && paths.some(path => line.includes(path)))
+    .map(line => shorten(clean(line.replace(/^\[[^\]]*\] /, '')), 300))
+  // Icinga exits with 0 even if it could not compile a file.
+  const unread = warnings.filter(line => line.includes('Cannot compile file'))
+  if (unread.length > 0)
+    throw new Refusal(
+      'Icinga 2 cannot read the new files',
+      [look('Check who may read them', `ls -l ${quoteWord(folder)}`)],
+      unread,
+    )
+  const dump = readFile(join(cache, 'icinga2.debug'), dumpLimit)
+  const unused = paths.filter(path => dump.ok && !dump.value.includes(`"${join(to, relative(from, path))}"`))
+  const remarks = unused.map(
+    path =>
+      `Icinga 2 did not use ${path}: check that its configuration includes this file, by a relative path`,
+  )
+  return { kind: 'verified', command, remarks: [...warnings, ...remarks].slice(0, 5) }
+}
+
+function findMain(main: string): string {
+  try {
+    return realpathSync(main)
+  } catch (error) {
+    throw refuseAfter('read', main, error)
+  }
+}
+
+/** Makes the scratch folder, and in it the folder `cache`, where only the user of Icinga can write. */
+async function makeRoom(
+  { folder, deadline }: Candidate,
+  program: string,
+  main: string,
+  defines: readonly string[],
+): Promise<string> {
+  let { uid, gid } = statSync(main)
+  if (isRoot) {
+    const expression = 'Configuration.RunAsUser + ":" + Configuration.RunAsGroup'
+    const { stdout } = await ask(program, ['console', '-e', expression, ...defines], deadline)
+    const [, user, group] = /^"([^":]+):([^":]+)"/m.exec(stdout) ?? []
+    uid = (await findId('passwd', user, deadline)) ?? uid
+    gid = (await findId('group', group, deadline)) ?? gid
+  }
+  const scratch = makeScratch(folder, gid)
+  const cache = join(scratch, 'cache')
+  mkdirSync(cache, { mode: 0o700 })
+  if (isRoot) chownSync(cache, uid, gid)
+  return scratch
+}
+
+/** Icinga changes to its own user, which only root can do. For anybody else it keeps the user who runs it. */
+async function ownAccount(deadline: Deadline): Promise<string[]> {
+  if (isRoot) return []
+  const group = (await ask('id', ['-gn'], deadline)).stdout.trim()
+  return ['-D', `Configuration.RunAsUser=${userInfo().username}`, '-D', `Configuration.RunAsGroup=${group}`]
+}
+
+/**
+ * Makes a folder that looks like a configuration folder after the change. It consists of symbolic links, so that no
+ * secret is copied and Icinga reads each file with its usual permissions.
+ * @param from the configuration folder, absolute and without symbolic links
+ */
+function linkConfig(from: string, to: string, { replaced, removed }: FileSwap): void {
+  const placeOf = (path: string) => join(to, relative(from, path))
+  const visit = (folder: string) => {
+    mkdirSync(placeOf(folder))
+    // Icinga's own user enters it, whatever the umask of this process is.
+    chmodSync(placeOf(folder), 0o755)
+    // Icinga reports what it cannot read. It does not read /etc/icinga2/pki.
+    for (const entry of listFolder(folder)) {
+      const path = join(folder, entry.name)
+      if (entry.isDirectory()) visit(path)
+      else if (entry.isSymbolicLink()) symlinkSync(targetOf(path, from, placeOf), placeOf(path))
+      else if (!replaced.has(path) && !removed.has(path) && !isTemporary(path))
+        symlinkSync(path, placeOf(path))
+    }
+  }
+  visit(from)
+  for (const [path, file] of replaced) symlinkSync(file, placeOf(path))
+}
+
+/** A link within the configuration folder leads to the new state, any other to where it leads now. */
+function targetOf(link: string, from: string, placeOf: (path: string) => string): string {
+  if (statSync(link, { throwIfNoEntry: false }) === undefined) return readlinkSync(link)
+  const target = realpathSync(link)
+  return isBelow(target, from) ? placeOf(target) : target
+}
+
+/** True for a path in the folder, and for the folder itself. */
+function isBelow(path: string, folder: string): boolean {
+  return path === folder || path.startsWith(`${folder}/`)
+}

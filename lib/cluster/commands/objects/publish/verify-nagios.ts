@@ -1,0 +1,166 @@
+import { chmodSync, existsSync, realpathSync, writeFileSync } from 'node:fs'
+import { dirname, join, resolve } from 'node:path'
+import { fix, type Hint, listSystems, orElse, systems } from '@lvs/checks/core'
+import { findFamily, findRealPath, readFile } from '@lvs/checks/probe'
+import { Refusal } from '#site/options/refusal.ts'
+import { listIncluded, readVariable, swapFiles } from './nagios-main.ts'
+import type { Publication, Verification } from './publication.ts'
+import { readText } from './survey.ts'
+import { makeScratch, nameFinalPaths } from './temporary-files.ts'
+import {
+  ask,
+  type Candidate,
+  commandLine,
+  findId,
+  isInstalled,
+  linesFrom,
+  refuseRemoval,
+  swapOf,
+} from './verification.ts'
+
+const programs = listSystems().map(({ nagios }) => nagios.program)
+const mains = [...listSystems().map(({ nagios }) => nagios.main), '/usr/local/nagios/etc/nagios.cfg']
+
+/**
+ * Lets `nagios -v` read a copy of nagios.cfg that names the new files instead of the old ones. New warnings count as
+ * errors: Nagios only warns about a duplicate service, and then drops it.
+ */
+export async function verifyNagios(candidate: Candidate): Promise<Verification> {
+  const { publication, settings, survey, folder, deadline } = candidate
+  const program = settings.program ?? programs.find(isInstalled)
+  const main = publication.main ?? findNagiosMain()
+  const { nagios: usual } = systems[findFamily() ?? 'debian']
+  const command = commandLine(program ?? usual.program, '-v', main ?? usual.main)
+  const unverified = (reason: string) => ({ kind: 'unverified', command, reason }) as const
+  if (program === undefined) return unverified('Nagios is not installed on this host')
+  if (main === undefined) return unverified('Nagios is not configured on this host')
+  const content = readFile(main, 4 * 1024 * 1024)
+  if (!content.ok) throw new Refusal(content.text, content.hint)
+  const text = content.value.toString()
+  const swapped = swapFiles(text, resolve(main), swapOf(survey))
+  if (swapped === undefined)
+    return { ...unverified(`${main} does not include ${folder}`), hint: adviseInclude(main, folder) }
+  const isRemoval: boolean = publication.files.length === 0
+  // The copy lacks these lines, but Nagios would miss their files.
+  const named = [...text.matchAll(/^\s*cfg_file\s*=(.*)$/gm)].filter(([, path = '']) =>
+    swapOf(survey).removed.has(findRealPath(resolve(dirname(main), path.trim()))),
+  )
+  if (isRemoval && named.length > 0)
+    throw new Refusal(
+      `${main} names a generated file`,
+      [fix('Remove this line')],
+      named.map(([line]) => line.trim()),
+    )
+
+  const group = await findId('group', readVariable(text, 'nagios_group'), deadline)
+  const copy = join(makeScratch(folder, group), 'nagios.cfg')
+  writeFileSync(copy, swapped)
+  // Nagios reads it as its own user, whatever the umask of this process is.
+  chmodSync(copy, 0o644)
+  const after = await ask(program, ['-v', copy], deadline)
+  const before = await ask(program, ['-v', main], deadline)
+  // Behind this mark, Nagios gives general advice.
+  const [report = ''] = after.stdout.replaceAll(copy, main).split('***>', 1)
+  if (after.exitCode !== 0) {
+    const errors = linesFrom(report, /^\s*(?:Error|Warning: Duplicate)/)
+    const wasValid: boolean = before.exitCode === 0
+    if (!wasValid && lacksPermission(after.stdout))
+      return unverified('Nagios can only verify as root or as its own user')
+    if (isRemoval)
+      throw report.includes('There are no services defined')
+        ? refuseEmpty(report, text, main, candidate)
+        : refuseRemoval('Nagios', errors)
+    throw new Refusal(
+      `Nagios rejects the new files${wasValid ? '' : ', and the current ones too'}`,
+      undefined,
+      errors,
+    )
+  }
+  // Nagios starts despite warnings, and a removal adds no duplicate.
+  if (isRemoval) return { kind: 'verified', command }
+  const current = new Set(warningsIn(before.stdout))
+  const added = warningsIn(nameFinalPaths(report)).filter(line => !current.has(line))
+  if (added.length === 0)
+    return {
+      kind: 'verified',
+      command,
+      remarks: [...adviseRetention(text, main, publication), ...adviseLongMails(text, main, publication)],
+    }
+  throw new Refusal(
+    'Nagios warns about the new files',
+    [
+      fix(
+        'Correct the site file: Nagios drops duplicate definitions, and without contacts it notifies nobody',
+      ),
+    ],
+    linesFrom(added.join('\n')),
+  )
+}
+
+/** Nagios does not start without a service. Its packages have a sample file with the services of this host. */
+function refuseEmpty(report: string, text: string, main: string, { survey, folder }: Candidate): Refusal {
+  const sample: string = resolve(dirname(main), 'objects/localhost.cfg')
+  // Another host might have the same name, and the sample needs the templates beside it.
+  const fits: boolean =
+    existsSync(sample) &&
+    report.includes('There are no hosts defined') &&
+    /^cfg_file=.*templates\.cfg/m.test(text)
+  const files = new Set([...swapOf(survey).removed, join(folder, 'lvs-commands.cfg')])
+  return new Refusal('Nagios would have no service left, and cannot run without one', [
+    fix(
+      'Add another service to Nagios',
+      fits ? commandLine('sed', '-i', `$a cfg_file=${sample}`, main) : undefined,
+    ),
+    orElse(fix('Stop and disable Nagios, and then remove the files', commandLine('rm', ...files))),
+  ])
+}
+
+/** Nagios keeps the memory of the services that notify. Only its sample file turns that on. */
+function adviseRetention(text: string, main: string, { files }: Publication): string[] {
+  const hasMemory: boolean = files.some(each => each.text.includes('--previous '))
+  if (!hasMemory || Number(readVariable(text, 'retain_state_information')) > 0) return []
+  return [
+    'After each reload, Nagios repeats its alarms, and may miss their end.',
+    `hint: Set retain_state_information=1 in ${main}`,
+  ]
+}
+
+/** The sample command of Nagios mails only the first line, which often has no room for the fix. */
+function adviseLongMails(text: string, main: string, { files }: Publication): string[] {
+  if (files.some(each => each.text.includes('$CONTACTEMAIL$'))) return []
+  const isShort = (line: string): boolean =>
+    line.length < 4_000 &&
+    /^\s*command_line\s.*\$SERVICEOUTPUT\$.*\$CONTACTEMAIL\$/.test(line) &&
+    !line.includes('$LONGSERVICEOUTPUT$')
+  const readLines = (path: string): string[] => readText(path, 1024 * 1024).split('\n')
+  const file = listIncluded(text, resolve(main)).find(path => readLines(path).some(isShort))
+  if (file === undefined) return []
+  const edit: string = String.raw`/CONTACTEMAIL/s/\$SERVICEOUTPUT\$/&\\n$LONGSERVICEOUTPUT$/`
+  return [
+    'Nagios mails only the first line of an alarm, but the fix often follows below it.',
+    `hint: Let it mail all lines: ${commandLine('sed', '-i', edit, file)}`,
+  ]
+}
+
+/** Red Hat's nagios.cfg includes no folder. A folder elsewhere is probably not meant for this Nagios. */
+function adviseInclude(main: string, folder: string): Hint | undefined {
+  if (!folder.startsWith(`${realpathSync(dirname(main))}/`)) return undefined
+  // The output cannot contain the character for a redirection.
+  return [fix('Let Nagios read this folder', commandLine('sed', '-i', `$a cfg_dir=${folder}`, main))]
+}
+
+/** True if this user cannot read or write what Nagios needs, and nothing else is wrong. */
+function lacksPermission(output: string): boolean {
+  const errors = output.split('\n').filter(line => /^\s*Error:/.test(line))
+  return (
+    process.getuid?.() !== 0 && errors.length > 0 && errors.every(line => line.includes('Permission denied'))
+  )
+}
+
+function warningsIn(output: string): string[] {
+  return output.split('\n').filter(line => /^\s*Warning:/.test(line))
+}
+
+export function findNagiosMain(): string | undefined {
+  return mains.find(path => existsSync(path))
+}

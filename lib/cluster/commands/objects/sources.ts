@@ -1,0 +1,61 @@
+import type { Probes } from '@lvs/checks/probe'
+import type { Deadline } from '@lvs/plugin'
+import { findCluster } from '#look/find-cluster.ts'
+import { listOrigins } from '#look/origins.ts'
+import { nameTransport } from '#look/transport.ts'
+import { type DirectorSource, nameDirectors } from '#site/file/directors.ts'
+import { readCluster } from '#site/file/read-cluster.ts'
+import { findOutdated } from '#site/file/read-copy.ts'
+import { refuseSkipped } from '#site/file/read-site.ts'
+import type { Site } from '#site/file/site.ts'
+import { Refusal } from '#site/options/refusal.ts'
+import { describeOrigins } from '#tell/words/gaps.ts'
+import type { Format } from './files.ts'
+import type { ObjectsOptions } from './options.ts'
+
+interface Sources {
+  readonly site: Site
+  readonly sources: readonly DirectorSource[]
+  /** Sentences about the directors whose answer was not used, and about outdated copies. */
+  readonly notes: readonly string[]
+}
+
+/**
+ * Asks the directors. Files on the command line are used as they are: they may be the next configuration.
+ * @throws Refusal if a part of the cluster may be unknown
+ */
+export async function findSources(
+  format: Format,
+  options: ObjectsOptions,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Sources> {
+  const read = await readCluster(options, probes, deadline)
+  refuseSkipped(read.site)
+  const hasCopies = read.named.every(({ copy }) => copy !== undefined)
+  if (hasCopies && (options.offline || options.classic || read.site.directors === undefined))
+    return { site: read.site, sources: read.named, notes: [] }
+  const { site, sources, silentPeers } = await findCluster(
+    options,
+    { probes, deadline },
+    { isOffline: options.offline, trustsMonitoring: format === 'nagios' || format === 'icinga2' },
+  )
+  const directors = nameDirectors([...sources, ...silentPeers])
+  // An earlier answer cannot show that the files are up to date.
+  const isBlind = options.check && !hasCopies && sources.every(({ silence }) => silence !== undefined)
+  const unknown = directors.find(({ copy, description }) => !copy && (isBlind || !description))
+  if (unknown !== undefined)
+    throw new Refusal(
+      `${nameTransport(site)} gets no description from ${unknown.name}: ${unknown.silence?.text}`,
+      unknown.silence?.hint,
+    )
+  const outdated = await Promise.all(
+    directors.map(async each => {
+      const setting = each.isCurrent ? await findOutdated(each, probes, deadline) : undefined
+      return setting === undefined
+        ? []
+        : `the copy ${each.copy?.path} was ignored: it differs from ${each.name} in ${setting}`
+    }),
+  )
+  return { site, sources, notes: [...describeOrigins(listOrigins(directors)), ...outdated.flat()] }
+}

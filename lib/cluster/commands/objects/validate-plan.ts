@@ -1,0 +1,73 @@
+import { parseCommand } from '@lvs/checks/runtime'
+import { commonOptions, validateCommon } from '@lvs/plugin/runner'
+import { advise, quote } from '@lvs/plugin/text'
+import type { Site } from '#site/file/site.ts'
+import { type Call, type Checks, checkOf, modeOf, optionWordsOf } from '#site/options/call.ts'
+import { Refusal } from '#site/options/refusal.ts'
+import { listAgentHosts } from '#site/plan/agent-system.ts'
+import type { Plan } from '#site/plan/plan.ts'
+
+/**
+ * Parses the options of every call as its check would, so that a mistake in the site file is found here.
+ * @throws Refusal that names the host, the service and the option
+ */
+export function validatePlan(
+  plan: Plan,
+  { options, systems, ssh, nrpe, alarms, notify }: Site,
+  checks: Checks,
+): void {
+  const [mismatch] = plan.mismatches
+  if (mismatch !== undefined) throw mismatch.refusal
+  const agents: readonly string[] = listAgentHosts(plan)
+  for (const [setting, byHost = {}] of Object.entries({
+    systems,
+    'ssh.ports': ssh.ports,
+    'nrpe.ports': nrpe.ports,
+  })) {
+    const stranger = Object.keys(byHost).find(name => !agents.includes(name))
+    if (stranger !== undefined)
+      throw new Refusal(`${setting}: unknown host ${quote(stranger)}, ${advise(stranger, agents)}`)
+  }
+  if (notify.redundancy !== undefined && alarms !== 'cluster')
+    throw new Refusal('notify: redundancy has no effect without alarms: cluster')
+  const unknown = Object.keys(options).find(name => !checks.has(name))
+  if (unknown !== undefined)
+    throw new Refusal(`options: unknown check ${unknown}, ${advise(unknown, [...checks.keys()])}`)
+  validateCalls(plan, checks)
+}
+
+/** @throws Refusal that names the host, the service and the option */
+export function validateCalls({ hosts, services, whole, failover }: Plan, checks: Checks): void {
+  for (const { name, call } of hosts) validateCall(`host check of ${name}`, call, checks)
+  for (const { name, host, call } of [...services, whole ?? [], failover ?? []].flat())
+    if (call !== undefined) validateCall(`${name} on ${host}`, call, checks)
+}
+
+/** By the modes of check_vip_service. */
+const modeAdvice: Readonly<Record<string, string>> = {
+  http: 'HTTP: write check: http or check: https',
+  tcp: 'a plain connection: write check: tcp',
+  dns: 'DNS: write check: dns',
+  udp: 'a datagram: write check: udp',
+}
+
+function validateCall(subject: string, call: Call, checks: Checks): void {
+  const check = checkOf(call, checks)
+  const mode = modeOf(check, call.mode)
+  const table = { ...commonOptions, ...mode.options }
+  const unknown = Object.keys(call.options).find(name => !Object.hasOwn(table, name))
+  if (unknown !== undefined) {
+    const fitting = check.modes.find(({ options }) => Object.hasOwn(options, unknown))
+    const needed = call.check === 'check_vip_service' ? modeAdvice[fitting?.flag ?? ''] : undefined
+    const problem =
+      needed !== undefined
+        ? `the option ${unknown} needs ${needed} for this service`
+        : `${call.check} has no option ${unknown}, ${advise(unknown, Object.keys(table))}`
+    throw new Refusal(`${subject}: ${problem}`)
+  }
+  const parsed = parseCommand(table, optionWordsOf(call, check), mode.positional)
+  const problem = parsed.ok
+    ? (validateCommon(parsed.values) ?? mode.validate?.(parsed.values))
+    : parsed.problem
+  if (problem !== undefined) throw new Refusal(`${subject}: ${problem}`)
+}

@@ -1,0 +1,59 @@
+/** How Nagios and Icinga 2 name a check and its options. */
+
+import type { Option } from '@lvs/plugin'
+import { type Call, type Called, modeOf, optionOf, type Value, writeOption } from '#site/options/call.ts'
+
+/** The call as custom variables for the CheckCommand that icinga2-commands.ts generates. */
+export function icingaVariables(call: Call, check: Called): Record<string, Value> {
+  const mode = modeOf(check, call.mode)
+  return Object.fromEntries(
+    Object.entries(call.options).map(([name, value]) => {
+      const option = optionOf(check, mode, name)
+      // Throws if the option does not take this value.
+      writeOption(name, option, value)
+      const variable = icingaVariable(check, call.mode, name)
+      // Icinga can only give a counted option once.
+      if (option.type === 'count') return [variable, true]
+      if (option.type === 'many') return [variable, [value].flat()]
+      return [
+        option.type === 'maybe' && value !== true ? icingaValueVariable(variable, option) : variable,
+        value,
+      ]
+    }),
+  )
+}
+
+/** Name of the Icinga 2 CheckCommand: `vip_ping`, `vip_service_tcp`, `lvs_ipvs_drift`. */
+export function icingaCommandName(check: Called, mode?: string): string {
+  const name = check.name.replace(/^check_/, '').replace(/^(?!lvs_|vip_)/, 'lvs_')
+  return name + suffixOf(check, mode)
+}
+
+/** Custom variable of an option: `vip_ping_packets`, `vip_service_tcp_expect`. */
+export function icingaVariable(check: Called, mode: string | undefined, option: string): string {
+  return `${icingaCommandName(check, mode)}_${option.replaceAll('-', '_').toLowerCase()}`
+}
+
+/** An option that works with and without a value has a second variable for the value: `vip_service_ssl_version`. */
+export function icingaValueVariable(variable: string, option: Option): string {
+  const word = 'kind' in option ? /^\w+/.exec(option.kind.placeholder)?.[0] : undefined
+  return `${variable}_${(word ?? 'value').toLowerCase()}`
+}
+
+/** Name of the Nagios command: `check_vip_service_tcp`. */
+export function nagiosCommandName(check: Called, mode?: string): string {
+  return check.name + suffixOf(check, mode)
+}
+
+/**
+ * The name of a command beside generated objects: packages install the others, perhaps of another version, and two
+ * commands with the same name would keep Nagios and Icinga 2 from starting.
+ */
+export function ownCommandName(name: string): string {
+  return `lvs-${name}`
+}
+
+function suffixOf(check: Called, flag: string | undefined): string {
+  const mode = modeOf(check, flag)
+  return mode === check.modes[0] ? '' : `_${mode.flag}`
+}

@@ -1,0 +1,215 @@
+import type { AnyMode, Check } from '@lvs/checks/runtime'
+import type { Option, Table } from '@lvs/plugin'
+import { commonOptionsBeside, helpOf } from '@lvs/plugin/runner'
+import { modeWordsOf } from '#site/options/call.ts'
+import {
+  certificateName,
+  icingaUser,
+  offerFolder,
+  runFolder,
+  unreachableOutput,
+} from '../../serve/options.ts'
+import { describeCommand } from './command-comment.ts'
+import { icingaCommandName, icingaValueVariable, icingaVariable, ownCommandName } from './command-names.ts'
+import { icingaString, macroFree } from './escape.ts'
+import { catchUpLines } from './icinga2-zone.ts'
+import { addressOption } from './nagios-commands.ts'
+
+/** Options that make no sense for a monitoring system. */
+const unused = ['output', 'version', 'help', 'agent']
+const serveTemplate = 'lvs_serve'
+
+/**
+ * An Icinga 2 CheckCommand for each mode of each check. Every option is an argument with a custom variable, which is named
+ * after the command. They need Icinga 2.13, and `include <plugins>` before them, as in Debian's icinga2.conf.
+ * @param nameOf changes the usual name of a command, but not those of its variables
+ */
+export function renderIcingaCommands(checks: readonly Check[], nameOf = (name: string) => name): string {
+  const commands = checks.flatMap(check => check.modes.map(mode => renderCommand(check, mode, nameOf)))
+  return [renderServeTemplate(nameOf(serveTemplate)), ...commands].join('\n')
+}
+
+/**
+ * The commands that `isNeeded` selects by their usual names, for the end of the generated commands. Each node of Icinga reads
+ * this file, and skips them if its package has defined them.
+ */
+export function renderSomeIcingaCommands(
+  checks: readonly Check[],
+  isNeeded: (name: string) => boolean,
+): string[] {
+  const nameOf = (name: string): string => (name === serveTemplate ? ownCommandName(name) : name)
+  return checks.flatMap(check =>
+    check.modes
+      .filter(mode => isNeeded(icingaCommandName(check, mode.flag)))
+      .map(mode => unlessPackaged(renderCommand(check, mode, nameOf))),
+  )
+}
+
+/** The same commands and variables in the style of Icinga's template library. They always start the plugin. */
+export function renderPlainIcingaCommands(checks: readonly Check[]): string {
+  const commands = checks.flatMap(check => check.modes.map(mode => renderCommand(check, mode)))
+  return `// Icinga skips this file if the package has defined the same commands.\n${unlessPackaged(`\n${commands.join('\n')}`)}`
+}
+
+function unlessPackaged(commands: string): string {
+  return `if (!get_templates(CheckCommand).any(each => each.name == ${icingaString(serveTemplate)})) {\n${commands}}\n`
+}
+
+/** @param nameOf gives the names of the command and of the template for `lvs-checks serve`. Without it, the command is plain. */
+function renderCommand(check: Check, mode: AnyMode, nameOf?: (name: string) => string): string {
+  const name: string = icingaCommandName(check, mode.flag)
+  const flags: string[] = modeWordsOf(check, mode).map(icingaString)
+  const words = [`PluginDir + ${icingaString(`/${check.name}`)}`, ...flags]
+  const table: Table = { ...mode.options, ...commonOptionsBeside([mode]) }
+  const options = Object.entries(table).filter(([name]) => !unused.includes(name))
+  const variableOf = (name: string): string => icingaVariable(check, mode.flag, name)
+  // Only these checks look at the address of their host. The others look at the machine that they run on.
+  const address = check.name.startsWith('check_vip_') ? addressOption(mode.options) : undefined
+  const forServe: string[] = [
+    '',
+    `  vars.ifw_api_command = ${icingaString(check.name)}`,
+    '  vars.ifw_api_arguments = {',
+    ...flags.map(flag => `    ${flag} = { set_if = true }`),
+    ...options.flatMap(([name, option]) => renderApiArgument(name, option, variableOf(name))),
+    '  }',
+  ]
+  return [
+    ...describeCommand(check, mode, address !== undefined).map(line => `// ${line}.`),
+    `object CheckCommand ${icingaString(nameOf?.(name) ?? name)} {`,
+    `  import ${icingaString(nameOf?.(serveTemplate) ?? 'plugin-check-command')}`,
+    ...(address === undefined ? [] : ['  import "ipv4-or-ipv6"']),
+    '',
+    `  command = [ ${words.join(', ')} ]`,
+    // Longer than the default of -t, so that the check itself can report what took too long.
+    '  timeout = 1m',
+    '  arguments = {',
+    ...options.flatMap(([name, option]) => renderArgument(name, option, variableOf(name))),
+    '  }',
+    ...(nameOf === undefined ? [] : forServe),
+    ...(address === undefined ? [] : ['', `  vars.${variableOf(address)} = "$check_address$"`]),
+    '}',
+    '',
+  ].join('\n')
+}
+
+const macro = (variable: string): string => icingaString(`$${variable}$`)
+
+function renderArgument(name: string, option: Option, variable: string): string[] {
+  const about = describe(name, option)
+  const own = macro(variable)
+  if (option.type === 'flag' || option.type === 'count')
+    return argument(`--${name}`, about, `set_if = ${own}`)
+  if (option.type === 'single') return argument(`--${name}`, about, `value = ${own}`)
+  if (option.type === 'many') return argument(`--${name}`, about, `value = ${own}`, 'repeat_key = true')
+  const value = icingaValueVariable(variable, option)
+  return [
+    // Without this condition, the option would be there twice. From Icinga 2.14 on, `separator` could replace it.
+    ...argument(`--${name}`, about, `set_if = {{ macro(${own}) && !macro(${macro(value)}) }}`),
+    ...argument(
+      `--${name}=`,
+      `${about} This is its value: ${option.kind.placeholder}.`,
+      `value = ${icingaString(`--${name}=$${value}$`)}`,
+      'skip_key = true',
+    ),
+  ]
+}
+
+/** The same for ifw-api, which accepts no functions. `lvs-checks serve` ignores `--ssl` if it gets `--ssl=` too. */
+function renderApiArgument(name: string, option: Option, variable: string): string[] {
+  const line = (key: string, value: string) => `    ${icingaString(key)} = ${value}`
+  if (option.type === 'single' || option.type === 'many') return [line(`--${name}`, macro(variable))]
+  const flag = line(`--${name}`, `{ set_if = ${macro(variable)} }`)
+  return option.type === 'maybe'
+    ? [flag, line(`--${name}=`, macro(icingaValueVariable(variable, option)))]
+    : [flag]
+}
+
+function argument(key: string, about: string, ...lines: readonly string[]): string[] {
+  const description = `description = ${icingaString(macroFree(about))}`
+  return [`    ${icingaString(key)} = {`, ...[...lines, description].map(line => `      ${line}`), '    }']
+}
+
+function describe(name: string, option: Option): string {
+  return [
+    helpOf(option).replace(/ Repeatable\.$/, ' Repeatable: use an array.'),
+    ...(option.secret === true ? ['This is a secret: whoever can see the object can read it.'] : []),
+    ...(name === 'timeout' ? ['Icinga stops the check after a minute, or after check_timeout.'] : []),
+  ].join(' ')
+}
+
+/**
+ * A template for the CheckCommands. It chooses before each check: ifw-api while `lvs-checks serve` makes its offer, otherwise
+ * the plugin. A master always resolves the macros as for the plugin, so each agent chooses for itself.
+ */
+function renderServeTemplate(name: string): string {
+  return `// While \`lvs-checks serve\` runs on this host, Icinga 2.14 and later start no process for these checks.
+globals.LvsServeWatch = { sent = { time = 0 }, failed = { time = 0 } }
+template CheckCommand ${icingaString(name)} {
+  import "plugin-check-command"
+
+  if (get_templates(CheckCommand).any(each => each.name == "ifw-api-check-command")) {
+    var plugin = execute
+
+    ${catchUpLines}
+
+    import "ifw-api"
+    var api = execute
+    var checkCommand = this
+
+    // The name of this file is the password, and begins with the port.
+    var offers = (globals.LvsServeFolder || ${icingaString(runFolder)}) + ${icingaString(`/${offerFolder}`)}
+    var latest = { offer = "" }
+    var findOffer = function() use(offers, latest) {
+      // Icinga 2.14 crashes if glob fails, even inside try. The dot only exists if Icinga may enter the folder.
+      if (!path_exists(offers + "/.")) { return "" }
+      var offer = ""
+      try { offer = glob(offers + "/*", GlobFile).map(basename).join("") } except { return "" }
+      // The process still answers for a moment after it has removed the file.
+      if (offer) { latest.offer = offer }
+      return offer
+    }
+    vars.ifw_api_host = "127.0.0.1"
+    vars.ifw_api_port = function() use(latest) { latest.offer.split("-")[0] }
+    vars.ifw_api_expected_san = ${icingaString(certificateName)}
+    vars.ifw_api_username = ${icingaString(icingaUser)}
+    vars.ifw_api_password = function() use(latest) { latest.offer }
+
+    // SELinux or a packet filter may keep Icinga from the port. So all commands watch one result at a time.
+    // After a failed connection, they run the plugin for an hour, or until the process starts again.
+    var canSend = function(offer, result) {
+      if (!offer) { return false }
+      var watch = globals.LvsServeWatch
+      var sent = watch.sent
+      var output = sent.result.output
+      if (output && regex(${icingaString(unreachableOutput.source)}, output)) {
+        watch.failed = sent
+        watch.sent = { time = 0 }
+        log(LogWarning, "lvs-checks", "The checks run without lvs-checks serve: " + output)
+      }
+      if (watch.failed.offer == offer && get_time() < watch.failed.time + 1h) { return false }
+      if (output || get_time() > sent.time + 5m) { watch.sent = { offer = offer, result = result, time = get_time() } }
+      return true
+    }
+
+    var choose = function(args) use(plugin, api, checkCommand, findOffer, canSend, skipIfBehind) {
+      var at = args.len() - 2
+      if (args[at] == null && skipIfBehind(args)) { return }
+      var isOnlyResolving = args[at] != null && !args[at + 1]
+      if (isOnlyResolving || !canSend(findOffer(), args[1])) { return plugin.callv(null, args) }
+      if (args[at + 1]) { args[at] = checkCommand.vars + args[at] }
+      return api.callv(null, args)
+    }
+    // Icinga 2.15 has added the producer.
+    if (api.arguments.len() == 4) {
+      execute = function(checkable, result, macros, useMacros) use(choose) {
+        choose([ checkable, result, macros, useMacros ])
+      }
+    } else {
+      execute = function(checkable, result, producer, macros, useMacros) use(choose) {
+        choose([ checkable, result, producer, macros, useMacros ])
+      }
+    }
+  }
+}
+`
+}

@@ -1,0 +1,68 @@
+/** What the services that notify need if the two nodes of a zone run them in turns. Such nodes share no store. */
+
+import type { Site } from '#site/file/site.ts'
+import type { PlanService } from '#site/plan/plan.ts'
+import { handoverLabel } from '#wire/handover.ts'
+import { memoryLabel } from '#wire/memory.ts'
+import { literal } from './icinga2-syntax.ts'
+
+const hasTwoNodes: string =
+  'get_objects(Zone).any(each => len(each.endpoints) > 1 && NodeName in each.endpoints)'
+
+/** With two nodes, the memory stays in the output. Icinga's own mail command then gets the other lines. */
+export function renderMemory({ notify, cluster }: Site): string[] {
+  const ofZones: string[] = [
+    'vars.lvs_cluster_memory = {{',
+    `  if (!${hasTwoNodes}) { return ${literal(cluster)} }`,
+    '}}',
+  ]
+  const isForPrograms: string = `regex(${literal(`^(${memoryLabel}|${handoverLabel})`)}, line)`
+  return [
+    ...(notify.memory === 'output' ? [] : ofZones),
+    `vars.notification_serviceoutput = {{ macro("$service.output$").split("\\n").filter(line => !${isForPrograms}).join("\\n") }}`,
+  ]
+}
+
+/** The value of `--handover`, for the main service of a question. */
+export function renderHandover({ host, name }: PlanService): string[] {
+  return [
+    'vars.lvs_cluster_handover = {{',
+    `  if (${hasTwoNodes}) {`,
+    `    var last = get_service(${literal(host)}, ${literal(name)}).last_check_result`,
+    '    var lines = if (last) { last.output.split("\\n") } else { [] }',
+    `    return lines.filter(line => match(${literal(`${handoverLabel}*`)}, line)).join("") || "none"`,
+    '  }',
+    '}}',
+  ]
+}
+
+/** A function of Icinga: whether this service must wait for results of the other node. `loaded` is the start of this node. */
+export const isBehindFunction: string = `function(service, loaded) {
+      var last = service.last_check_result
+      if (!service.vars.lvs_cluster_previous || !last || last.execution_start > loaded) { return false }
+      if (get_time() < loaded || get_time() > loaded + 10m) { return false }
+      for (zone in get_objects(Zone)) {
+        if (!(NodeName in zone.endpoints)) { continue }
+        for (name in zone.endpoints) {
+          var node = get_object(Endpoint, name)
+          if (node.connected && node.remote_log_position < loaded) { return true }
+        }
+      }
+      return false
+    }`
+
+/** Defines `skipIfBehind` in a template of a CheckCommand. It takes the arguments of `execute`, and returns true if it has skipped. */
+export const catchUpLines: string = `// A node that returns starts its checks before the other node has sent all the results that it has missed.
+    // A service that notifies would then continue an old alarm. So it skips its checks meanwhile, for ten minutes at most.
+    var isBehind = ${isBehindFunction}
+    var loaded = get_time()
+    import "null-check-command"
+    var report = execute
+    var skipIfBehind = function(args) use(isBehind, loaded, report) {
+      if (!isBehind(args[0], loaded)) { return false }
+      // Icinga drops a result that is older than the last one.
+      var result = args[1]
+      result.execution_start = 1
+      report.callv(null, args)
+      return true
+    }`

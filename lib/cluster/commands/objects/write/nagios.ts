@@ -1,0 +1,313 @@
+import { renderLine } from '@lvs/plugin/runner'
+import type { Site } from '#site/file/site.ts'
+import { narrowToHost } from '#site/file/ssh-login.ts'
+import { type Call, type Checks, checkOf, optionWordsOf } from '#site/options/call.ts'
+import { writeSharing } from '#site/options/sharing.ts'
+import { listAgentHosts } from '#site/plan/agent-system.ts'
+import type { Plan, PlanHost, PlanQuestion, PlanReminder, PlanService } from '#site/plan/plan.ts'
+import { noNews } from '#tell/pager/numbered.ts'
+import { nagiosCommandName, ownCommandName } from './command-names.ts'
+import { macroFree, nagiosArgument, nagiosText } from './escape.ts'
+import { listMailContacts } from './mail-contacts.ts'
+import { splitAddress } from './nagios-commands.ts'
+import { chooseCalls } from './relay.ts'
+
+/** The command for NRPE agents, beside those of the checks. */
+export const nagiosAgentCommands = `# Runs a command of an NRPE agent, or asks for its version. A timeout is UNKNOWN.
+define command {
+    command_name    lvs_nrpe
+    command_line    $USER1$/check_nrpe -H '$HOSTADDRESS$' -t '$ARG2$:UNKNOWN' -p '$ARG1$' $ARG3$
+}
+`
+
+/**
+ * The objects of a cluster for Nagios Core 3 and 4.
+ * @throws RangeError for a text that Nagios cannot read
+ */
+export function renderNagios(plan: Plan, site: Site, checks: Checks): string {
+  const callOf = chooseCalls(plan, site, checks)
+  const prefix = `lvs-${site.cluster}`
+  return [
+    ...renderMailContacts(site),
+    ...renderTemplates(site, prefix),
+    ...plan.groups.map(({ kind, name, alias }) => {
+      const type = kind === 'hosts' ? 'hostgroup' : 'servicegroup'
+      return define(type, { [`${type}_name`]: name, alias: nagiosText(alias) })
+    }),
+    ...plan.hosts
+      .filter(({ exists }) => !exists)
+      .map(host => renderHost(host, prefix, renderCall(host.call, checks))),
+    ...plan.services.map(service =>
+      renderService({ ...service, call: callOf(service) }, narrowToHost(service.host, site), checks),
+    ),
+    ...renderDependencies(plan),
+    ...(plan.whole === undefined ? [] : renderWhole(plan.whole, plan, site, checks)),
+  ].join('\n')
+}
+
+/**
+ * Their host is always up, so nothing suppresses the alarms of these services. A host without a check would stay PENDING.
+ * The command is not in the shared file, because an older version may write that file for another cluster.
+ */
+function renderWhole(service: PlanService, plan: Plan, site: Site, checks: Checks): string[] {
+  const { cluster } = site
+  const command = {
+    command_name: `lvs-${cluster}-up`,
+    command_line: `/bin/echo The service ${nagiosText(service.name)} shows the state of the cluster`,
+  }
+  const host = {
+    use: `lvs-${cluster}-host`,
+    host_name: service.host,
+    alias: `LVS ${cluster}`,
+    check_command: command.command_name,
+    // A template of the user may have parents. From 4.5.9, Nagios sends nothing for this host while they are down.
+    parents: 'null',
+    notifications_enabled: 0,
+  }
+  // A macro for one host does not work if its name contains a colon, as that of an IPv6 address does.
+  const group = {
+    hostgroup_name: `lvs-${cluster}-servers`,
+    alias: `LVS ${cluster}: directors and real servers`,
+    members: listAgentHosts(plan).join(','),
+  }
+  const downtimes = `--downtimes '$HOSTDOWNTIME:${group.hostgroup_name}:,$ $HOSTNAME:${group.hostgroup_name}:,$'`
+  const render = (each: PlanService | undefined, more: Directives, macros: readonly string[]): string[] =>
+    each === undefined ? [] : [renderService(each, site, checks, more, macros)]
+  return [
+    define('command', command),
+    define('host', host),
+    define('hostgroup', group),
+    ...render(service, { notifications_enabled: 0 }, [downtimes]),
+    // A silent director has an alarm of its own.
+    ...render(plan.configuration, { notification_options: 'w,c,r' }, []),
+    ...render(plan.standby, {}, [downtimes]),
+    ...render(plan.failover, { notification_options: 'w,r' }, [downtimes]),
+    ...plan.questions.flatMap(question => renderQuestion(question, downtimes, site, checks)),
+    ...(plan.certificates === undefined ? [] : [renderReminder(plan.certificates, site, checks)]),
+  ]
+}
+
+/** If it cannot tell, another service notifies about the reason. */
+function renderReminder(service: PlanReminder, site: Site, checks: Checks): string {
+  return renderService(service, site, checks, {
+    ...listNotifying(service, site),
+    notification_interval: minutes(service.repeat),
+    notification_options: 'w,c,r',
+  })
+}
+
+/**
+ * The numbered services run most often, but have nothing to report while they and their main service are OK. Their command
+ * then prints the result without starting the check.
+ */
+function renderQuestion(question: PlanQuestion, downtimes: string, site: Site, checks: Checks): string[] {
+  const [main, ...numbered] = question.services
+  if (main?.call === undefined) return []
+  const { name, service } = checkOf(main.call, checks)
+  const { about } = main.call.options
+  const isCalm = `test '$SERVICESTATE:${main.host}:${main.name}$,$SERVICESTATE$' = OK,OK`
+  const calm: string = renderLine(service, 'OK', noNews).trimEnd()
+  const command = {
+    command_name: `lvs-${site.cluster}-${about}-news`,
+    command_line: `${isCalm} && echo '${calm}' || exec $USER1$/${name} $ARG1$`,
+  }
+  const [notifying, previous] = [listNotifying(question, site), renderPrevious(question, site)]
+  return [
+    renderService(main, site, checks, notifying, [downtimes, previous]),
+    define('command', command),
+    ...numbered.map(each => renderService(each, site, checks, notifying, [previous], command.command_name)),
+  ]
+}
+
+function listNotifying({ contacts, period }: PlanQuestion | PlanReminder, site: Site): Directives {
+  // An empty list would inherit that of the template.
+  const list = (names: readonly string[] | undefined) => names && (names.map(nagiosText).join(',') || 'null')
+  const hours = period && nagiosText(period)
+  return {
+    notifications_enabled: 1,
+    retain_status_information: 1,
+    contacts: list(contacts?.users),
+    contact_groups: list(contacts?.groups),
+    notification_period: hours,
+    // Nagios cannot notify at an hour at which it does not check.
+    check_period: site.period === '24x7' ? undefined : hours,
+  }
+}
+
+/** The quotes are safe, because the output of `--about` contains none. */
+function renderPrevious({ services }: PlanQuestion, { notify, cluster }: Site): string {
+  const macro = (name: string, service?: PlanService) => `$${name}:${service?.host}:${service?.name}$`
+  const [main] = services
+  const macros = [
+    macro('SERVICESTATETYPE', main),
+    macro('SERVICENOTIFICATIONNUMBER', main),
+    ...services.map(each => macro('SERVICESTATE', each)),
+    macro('LONGSERVICEOUTPUT', main),
+  ]
+  const memory: string = notify.memory === 'output' ? '' : `--memory ${nagiosArgument(cluster)} `
+  return `${memory}--previous '${macros.join(',')}'`
+}
+
+export type Directives = Readonly<Record<string, string | number | undefined>>
+
+/** Nagios counts in units of interval_length, which is a minute by default. */
+function minutes(seconds: number): number {
+  return Number((seconds / 60).toFixed(3))
+}
+
+export function define(type: string, directives: Directives): string {
+  const lines = Object.entries(directives)
+    .filter(([, value]) => value !== undefined && value !== '')
+    .map(([name, value]) => `    ${name.padEnd(30)}  ${value}\n`)
+  return `define ${type} {\n${lines.join('')}}\n`
+}
+
+/** They get commands of their own, because the sample command of Nagios mails only the first line of an alarm. */
+export function renderMailContacts(site: Site): string[] {
+  const nameCommand = (type: string): string => `lvs-${site.cluster}-${type}-mail`
+  const renderCommand = (type: 'host' | 'service', subject: string): string => {
+    const kind: string = type.toUpperCase()
+    const head = `$NOTIFICATIONTYPE$: ${subject} is $${kind}STATE$`
+    const body: string = [`$${kind}OUTPUT$`, `$LONG${kind}OUTPUT$`, '', head, '$LONGDATETIME$', ''].join(
+      '\\n',
+    )
+    return define('command', {
+      command_name: nameCommand(type),
+      command_line: `/usr/bin/printf "%b" "${body}" | /usr/bin/mail -s "${head}" $CONTACTEMAIL$`,
+    })
+  }
+  const contacts: string[] = listMailContacts(site).map(({ name, address }) =>
+    define('contact', {
+      contact_name: name,
+      email: address,
+      host_notification_period: nagiosText(site.period),
+      host_notification_options: 'd,u,r',
+      host_notification_commands: nameCommand('host'),
+      service_notification_period: nagiosText(site.period),
+      service_notification_options: 'w,u,c,r',
+      service_notification_commands: nameCommand('service'),
+    }),
+  )
+  if (contacts.length === 0) return []
+  return [
+    renderCommand('host', '$HOSTNAME$'),
+    renderCommand('service', '$HOSTALIAS$/$SERVICEDESC$'),
+    ...contacts,
+  ]
+}
+
+/** The templates PREFIX-host and PREFIX-service. */
+export function renderTemplates(
+  { check, contacts, period, templates, alarms }: Site,
+  prefix: string,
+): string[] {
+  const template = (type: 'host' | 'service', notificationOptions: string) =>
+    define(type, {
+      name: `${prefix}-${type}`,
+      use: templates[type].map(nagiosText).join(','),
+      register: 0,
+      check_interval: minutes(check.interval),
+      retry_interval: minutes(check.retry),
+      max_check_attempts: check.attempts,
+      check_period: nagiosText(period),
+      notification_period: nagiosText(period),
+      // One notification for an alarm, and one for its end.
+      notification_interval: 0,
+      // No notification is sent while an object is flapping, not even for a lasting outage.
+      flap_detection_enabled: 0,
+      contacts: contacts?.users.map(nagiosText).join(','),
+      contact_groups: (contacts?.groups ?? ['admins']).map(nagiosText).join(','),
+      notification_options: notificationOptions,
+      notifications_enabled: alarms === 'cluster' ? 0 : undefined,
+    })
+  // No notification for unreachable hosts: their parents have an alarm of their own.
+  return [template('host', 'd,r,f,s'), template('service', 'w,u,c,r,f,s')]
+}
+
+export function renderHost(host: PlanHost, prefix: string, command: string): string {
+  return define('host', {
+    use: `${prefix}-host`,
+    host_name: host.name,
+    alias: nagiosText(host.alias),
+    address: nagiosText(host.address),
+    hostgroups: host.groups.join(','),
+    parents: host.parents.join(','),
+    check_command: command,
+  })
+}
+
+/**
+ * @param service its call is that of the monitoring host; without one, check_nrpe asks the agent
+ * @param macros more words for the check, which Nagios completes
+ * @param commandName replaces the usual command of the check
+ */
+function renderService(
+  service: PlanService,
+  { cluster, nrpe }: Site,
+  checks: Checks,
+  more: Directives = {},
+  macros: readonly string[] = [],
+  commandName?: string,
+): string {
+  const { call, command, interval, retry, shared } = service
+  const sharing =
+    shared === undefined ? [] : [`--shared '${writeSharing(shared, '$SERVICESTATETYPE$,$SERVICESTATE$')}'`]
+  const agent = ['lvs_nrpe', nrpe.port, nrpe.timeout]
+  if (command !== undefined) agent.push(`-c ${nagiosArgument(command)}`)
+  return define('service', {
+    use: `lvs-${cluster}-service`,
+    host_name: service.host,
+    service_description: nagiosText(service.name),
+    servicegroups: service.groups.join(','),
+    check_command:
+      call === undefined ? agent.join('!') : renderCall(call, checks, [...sharing, ...macros], commandName),
+    check_interval: interval && minutes(interval),
+    retry_interval: retry && minutes(retry),
+    max_check_attempts: service.attempts,
+    ...more,
+    ...listNotes(service),
+  })
+}
+
+export function listNotes({ notes, notesUrl }: PlanService): Directives {
+  return { notes: notes && nagiosText(notes), notes_url: notesUrl && nagiosText(macroFree(notesUrl)) }
+}
+
+/** `COMMAND!WORDS`. The address is not among the words, because the command takes that of the host. */
+export function renderCall(
+  call: Call,
+  checks: Checks,
+  macros: readonly string[] = [],
+  commandName?: string,
+): string {
+  const check = checkOf(call, checks)
+  const words = [...optionWordsOf(splitAddress(call, check).rest, check).map(nagiosArgument), ...macros]
+  const name = commandName ?? ownCommandName(nagiosCommandName(check, call.mode))
+  return words.length === 0 ? name : `${name}!${words.join(' ')}`
+}
+
+function renderDependencies({ services }: Plan): string[] {
+  const byHost = Map.groupBy(services, ({ host }) => host)
+  return services.flatMap(({ host, name, call }) => {
+    const dependents =
+      call === undefined ? (byHost.get(host) ?? []).filter(each => each.command !== undefined) : []
+    return dependents.length === 0 ? [] : renderDependency(name, dependents, { host_name: host }, host)
+  })
+}
+
+/** While an agent does not answer, the services that need it are neither checked nor notified. */
+export function renderDependency(
+  agent: string,
+  dependents: readonly PlanService[],
+  hosts: Directives,
+  dependentHost?: string,
+): string {
+  return define('servicedependency', {
+    ...hosts,
+    service_description: nagiosText(agent),
+    dependent_host_name: dependentHost,
+    dependent_service_description: dependents.map(each => nagiosText(each.name)).join(','),
+    execution_failure_criteria: 'u,c',
+    notification_failure_criteria: 'u,c',
+  })
+}

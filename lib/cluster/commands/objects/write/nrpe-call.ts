@@ -1,0 +1,19 @@
+import { systems } from '@lvs/checks/core'
+import { macroFree, nrpeLine } from './escape.ts'
+
+/**
+ * The line of an NRPE command that runs a check. Without a folder, the shell of NRPE chooses that of its host. The first
+ * word is still a whole path: `command_prefix` of NRPE needs that, and agents find their checks by its end.
+ * @param words the name of the check and its options
+ * @param folder the plugin folder of the host, if it is known
+ */
+export function nrpeCall([check = '', ...options]: readonly string[], folder?: string): string {
+  if (folder !== undefined) return nrpeLine([`${folder}/${check}`, ...options])
+  const [debian, redhat] = [systems.debian.plugins, systems.redhat.plugins]
+  const chosen: string = `"$(test -e ${debian}/${check} && echo ${debian} || echo ${redhat})"`
+  return `${macroFree(chosen)}/${nrpeLine([check, ...options])}`
+}
+
+/** Explains the lines without a folder. */
+export const aboutPluginFolder =
+  '# Each command finds the plugin folder of its host, on Debian and on Red Hat.\n'

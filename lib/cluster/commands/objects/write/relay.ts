@@ -1,0 +1,43 @@
+import { formatEndpoint } from '@lvs/checks/core'
+import { quoteWords } from '@lvs/plugin/text'
+import type { Site } from '#site/file/site.ts'
+import { findOwnPort, findSshPort } from '#site/file/ssh-login.ts'
+import { type Call, type Checks, checkOf, wordsOf } from '#site/options/call.ts'
+import type { Plan, PlanService } from '#site/plan/plan.ts'
+
+/** Returns a function that finds the call of a service on the monitoring host. It returns undefined if check_nrpe makes the call. */
+export function chooseCalls(
+  plan: Plan,
+  site: Site,
+  checks: Checks,
+): (service: PlanService) => Call | undefined {
+  const addresses = new Map<string, string>(plan.hosts.map(({ name, address }) => [name, address]))
+  const {
+    site: file,
+    config,
+    'ssh-option': given = [],
+    'check-nrpe': program,
+  } = plan.whole?.call?.options ?? {}
+  // With `USER@HOST` on the command line, the site file does not name the user.
+  const user: string[] = config === undefined || site.ssh.user === undefined ? [] : [`User=${site.ssh.user}`]
+  const settings: string[] = [given, user].flat().map(String)
+  // The same applies to `HOST:PORT`.
+  const { port, ports } = site[site.transport]
+  const isSsh: boolean = site.transport === 'ssh'
+  const commonPort: number | undefined = isSsh ? findSshPort(site) : port
+  const usualPort = config === undefined || ports === undefined ? undefined : commonPort
+  return ({ host, call, command, shared }) => {
+    if (call !== undefined && command === undefined) return call
+    if (!isSsh && (command === undefined || shared === undefined)) return undefined
+    const words = call && [call.check, ...wordsOf(call, checkOf(call, checks))]
+    const options: Call['options'] = {
+      on: formatEndpoint(addresses.get(host) ?? host, findOwnPort(host, site) ?? usualPort),
+      ...(file !== undefined && { site: file }),
+      ...(isSsh && settings.length > 0 && { 'ssh-option': settings }),
+      ...(!isSsh && { nrpe: `${command}`, ...(program !== undefined && { 'check-nrpe': program }) }),
+      timeout: `${site[site.transport].timeout}`,
+      ...(words && { call: quoteWords(words) }),
+    }
+    return { check: 'check_lvs_cluster', mode: 'relay', options }
+  }
+}

@@ -1,0 +1,111 @@
+import { fix } from '@lvs/checks/core'
+import type { Check } from '@lvs/checks/runtime'
+import type { Site } from '#site/file/site.ts'
+import type { Checks } from '#site/options/call.ts'
+import { Refusal } from '#site/options/refusal.ts'
+import { listAgentUsers } from '#site/plan/agent-system.ts'
+import type { Plan } from '#site/plan/plan.ts'
+import type { Format, GeneratedFile, MetricsFormat } from '../files.ts'
+import { ownCommandName } from './command-names.ts'
+import { renderIcinga2, renderMailContacts, renderZone } from './icinga2.ts'
+import { renderIcingaCommands, renderSomeIcingaCommands } from './icinga2-commands.ts'
+import { renderNotifications } from './icinga2-pager.ts'
+import { addMailContacts } from './mail-contacts.ts'
+import { nagiosAgentCommands, renderNagios } from './nagios.ts'
+import { renderNagiosCommands, renderSomeNagiosCommands } from './nagios-commands.ts'
+import { renderNrpe } from './nrpe.ts'
+import { shareLook } from './share-look.ts'
+import { renderSudoers } from './sudoers.ts'
+
+/** The checks that the monitoring host itself runs, in some cluster. */
+const remoteChecks = [
+  'check_keepalived_config',
+  'check_lvs_cluster',
+  'check_lvs_director',
+  'check_lvs_failover',
+  'check_lvs_realserver',
+  'check_vip_ping',
+  'check_vip_service',
+]
+
+/**
+ * All files of a format.
+ * @param needsCommand selects the commands to define with the names of the packages too
+ */
+export function renderFiles(
+  format: Exclude<Format, MetricsFormat>,
+  plan: Plan,
+  written: Site,
+  checks: Checks,
+  needsCommand: (name: string) => boolean = () => false,
+): GeneratedFile[] {
+  const site: Site = addMailContacts(written)
+  const { cluster } = plan
+  const all = [...checks.values()]
+  const remote = all.filter(({ name }) => remoteChecks.includes(name))
+  switch (format) {
+    case 'nagios': {
+      const commands = [
+        renderNagiosCommands(remote, ownCommandName),
+        nagiosAgentCommands,
+        ...renderSomeNagiosCommands(all, needsCommand),
+      ].join('\n')
+      return [
+        { path: 'lvs-commands.cfg', text: commands, isShared: true },
+        { path: `lvs-${cluster}.cfg`, text: renderNagios(shareLook(plan, site), site, checks) },
+      ]
+    }
+    case 'icinga2': {
+      const { icinga2 } = site
+      const folderOf = (zone: string | undefined) => (zone === undefined ? '' : `zones.d/${zone}/`)
+      const commands = `${folderOf(icinga2?.['commands-zone'])}lvs-commands.conf`
+      const text = [
+        renderIcingaCommands(remote, ownCommandName),
+        ...renderSomeIcingaCommands(all, needsCommand),
+      ].join('\n')
+      const zone = renderZone(site)
+      // Each master needs them, because the masters share the work of notifying.
+      const notifications =
+        icinga2 === undefined
+          ? ''
+          : [...renderMailContacts(site), ...renderNotifications(plan, site)].join('\n')
+      return [
+        { path: commands, text, isShared: true },
+        {
+          path: `${folderOf(icinga2?.zone)}lvs-${cluster}.conf`,
+          text: renderIcinga2(shareLook(plan, site), site, checks),
+        },
+        ...(zone === undefined ? [] : [{ path: `conf.d/lvs-${cluster}-zone.conf`, text: zone }]),
+        ...(notifications === ''
+          ? []
+          : [{ path: `${folderOf(icinga2?.parent)}lvs-${cluster}-notifications.conf`, text: notifications }]),
+      ]
+    }
+    case 'nrpe':
+      if (site.transport === 'ssh')
+        throw new Refusal('this cluster uses ssh, so its agents need no files', [
+          fix('Set up their key instead', 'lvs-checks ssh-setup --site FILE --run'),
+        ])
+      return [...renderNrpe(plan, site, checks)].map(([host, text]) => ({ path: `${host}.cfg`, text }))
+    case 'sudoers': {
+      const used = runByAgents(plan, all)
+      // Without virtual servers, the directors only move VIPs.
+      const unused = used.some(({ name }) => name === 'check_ipvs_drift') ? [] : (['ipvs limits'] as const)
+      return [
+        {
+          path: `lvs-${cluster}`,
+          text: renderSudoers(used, listAgentUsers(plan, site), unused),
+          mode: 0o440,
+        },
+      ]
+    }
+  }
+}
+
+/** The checks that run on directors and real servers. */
+function runByAgents({ services }: Plan, checks: readonly Check[]): Check[] {
+  const names = new Set(
+    services.map(({ call, command }) => (command === undefined ? undefined : call?.check)),
+  )
+  return checks.filter(({ name }) => names.has(name))
+}

@@ -1,0 +1,60 @@
+import { userInfo } from 'node:os'
+import type { Probes } from '@lvs/checks/probe'
+import type { Deadline } from '@lvs/plugin'
+import { joinWords, quote } from '@lvs/plugin/text'
+
+/** The user that runs the checks. */
+export interface Account {
+  readonly name: string
+  readonly uid: number
+  readonly gid: number
+  /** The name of its primary group. */
+  readonly group: string
+  /** All its groups, according to the accounts of this host. */
+  readonly groups: readonly number[]
+}
+
+/** Undefined if the user does not exist. id(1) also knows the users of a directory server. */
+export async function findAccount(
+  name: string,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Account | undefined> {
+  const [user, uid, gid, group, groups = ''] = await Promise.all(
+    ['-un', '-u', '-g', '-gn', '-G'].map(async option => {
+      const answer = await probes.command('id', [option, '--', name], deadline)
+      return answer.ok && answer.value.exitCode === 0 ? answer.value.stdout.trim() : undefined
+    }),
+  )
+  if (user === undefined || group === undefined) return undefined
+  return { name: user, uid: Number(uid), gid: Number(gid), group, groups: groups.split(' ').map(Number) }
+}
+
+/** Users of Icinga 2 and NRPE, on Debian and on Red Hat. */
+const usualUsers = ['icinga', 'nagios', 'nrpe']
+
+/** The user to test, or the reason why that is impossible. Only root can test another user than itself. */
+export async function chooseAccount(
+  given: string | undefined,
+  ofNrpe: string | undefined,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Account | string> {
+  const own = userInfo().username
+  const isRoot = process.getuid?.() === 0
+  if (!isRoot && given !== undefined && given !== own)
+    return `only root can test what ${quote(given)} may read`
+  const names = isRoot ? [given ?? [ofNrpe ?? [], usualUsers]].flat(2) : [own]
+  for (const name of names) {
+    const account = await findAccount(name, probes, deadline)
+    if (account !== undefined) return account
+  }
+  return `this host has no user ${joinWords(names)}: install the agent first, or use --user NAME`
+}
+
+/** Gives up root for good: from now on this process may do what the user may do, in all its groups. */
+export function becomeUser({ uid, gid, groups }: Account): void {
+  process.setgroups?.(groups)
+  process.setgid?.(gid)
+  process.setuid?.(uid)
+}

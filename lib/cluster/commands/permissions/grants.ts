@@ -1,0 +1,66 @@
+import { type Family, systems, type Tool } from '@lvs/checks/core'
+import { quoteWord } from '@lvs/plugin/text'
+import type { Account } from './account.ts'
+import type { Barrier } from './barrier.ts'
+import type { Lacks } from './lacks.ts'
+
+/** What decides how this host grants a permission. Plain data. */
+export interface Host {
+  readonly account: Account
+  /** Whether the checks ran as root first, which can see everything. */
+  readonly isRoot: boolean
+  /** undefined for a distribution of another family. */
+  readonly family: Family | undefined
+  /** Programs that grant access and are not installed. */
+  readonly missingTools: readonly Tool[]
+  readonly enforcesSelinux: boolean
+}
+
+/** The door gives this group to its reader, which then sees all processes although /proc is mounted with hidepid. */
+const showProcesses: readonly string[] = [
+  'groupadd -f procview',
+  'mount -o remount,gid=procview /proc',
+  `sed -i '/^[^#].*hidepid=/s/hidepid=[a-z0-9]*/&,gid=procview/' /etc/fstab`,
+]
+
+/** The fewest shell commands that give the user of the agent what it lacks. */
+export function planCommands({ programs, door, closed, ping, processes }: Lacks, host: Host): string[] {
+  const { name, gid, group } = host.account
+  const barriers = new Map(closed.flatMap(each => each.barriers).map(each => [each.path, each]))
+  // A file keeps its group if the members use it. With a new group, the agent could also change some files.
+  const { listed = [], regrouped = [] } = Object.groupBy(barriers.values(), each =>
+    each.isWritableByGroup || (each.isOpenToGroup && each.gid !== 0 && each.gid !== gid)
+      ? 'listed'
+      : 'regrouped',
+  )
+  const modes = Map.groupBy(
+    regrouped.filter(each => !each.isOpenToGroup),
+    ({ lacks }) => lacks,
+  )
+  const tools: Tool[] = host.missingTools.filter(tool =>
+    tool === 'setcap' ? ping !== undefined : listed.length > 0,
+  )
+  const allow: string = door?.allow.map(each => ` --allow ${quoteWord(each)}`).join('') ?? ''
+  return [
+    ...installPrograms([...programs, ...tools], host.family),
+    ...(processes ? showProcesses : []),
+    ...(door ? [`${door.program} door --open --user ${quoteWord(name)}${allow}`] : []),
+    ...(regrouped.length > 0 ? [`chgrp ${quoteWord(group)} ${listPaths(regrouped)}`] : []),
+    ...[...modes].map(([mode, some]) => `chmod g+${mode} ${listPaths(some)}`),
+    ...listed.map(({ path, lacks }) => `setfacl -m ${quoteWord(`u:${name}:${lacks}`)} ${quoteWord(path)}`),
+    ...(ping === undefined ? [] : [`setcap cap_net_raw+ep ${quoteWord(ping)}`]),
+  ]
+}
+
+function listPaths(barriers: readonly Barrier[]): string {
+  return barriers.map(({ path }) => quoteWord(path)).join(' ')
+}
+
+function installPrograms(missing: readonly Tool[], family: Family | undefined): string[] {
+  if (missing.length === 0) return []
+  if (family === undefined) return [`# Install these programs: ${missing.join(' ')}`]
+  const { installer, packages } = systems[family]
+  const names = new Set<string>(missing.map(program => packages[program]))
+  // The shell that runs these commands may read them from stdin.
+  return [`${installer} install -y ${[...names].join(' ')} </dev/null`]
+}

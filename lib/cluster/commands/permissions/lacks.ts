@@ -1,0 +1,120 @@
+import { findProxies } from '@lvs/checks/balancers'
+import type { Tool } from '@lvs/checks/core'
+import { locateConfig, type Probes, readLog, readTextFile } from '@lvs/checks/probe'
+import { askDoor, nameDoor, readAllowed } from '@lvs/checks/runtime'
+import type { Deadline } from '@lvs/plugin'
+import { findChangeable } from '../door/ownership.ts'
+import { findRefusal, isUnitCurrent, tryDoor } from '../door/state.ts'
+import type { AgentCall } from '../ssh/allowed.ts'
+import type { Account } from './account.ts'
+import { type Barrier, hasAccess, listBarriers, needed } from './barrier.ts'
+import type { Asked } from './record.ts'
+
+/** What the user of the agent lacks on this host. Plain data. */
+export interface Lacks {
+  /** Programs that are not installed. */
+  readonly programs: readonly Tool[]
+  /** Absent if the door answers, and allows all calls. */
+  readonly door?: { readonly program: string; readonly allow: readonly string[] } | undefined
+  /** Why the door does not show everything. No command should change that unasked. */
+  readonly refusals: readonly string[]
+  /** The files that the user cannot read without the door. */
+  readonly unseen: readonly string[]
+  /** The files of the calls that do not pass the door. */
+  readonly closed: readonly Closed[]
+  /** Such a call needs ping, which only root may run. This is its path. */
+  readonly ping?: string | undefined
+  /** This host has no log of keepalived, for any user. */
+  readonly noLog: boolean
+  /** /proc hides processes, and has no group that sees them all. */
+  readonly processes: boolean
+}
+
+/** A file or folder that the user cannot use, and what keeps it out. */
+export interface Closed {
+  readonly path: string
+  readonly barriers: readonly Barrier[]
+}
+
+/** The checks do without all other programs. */
+export const neededPrograms: readonly Tool[] = ['arping', 'ip', 'ipvsadm', 'ndisc6', 'ping', 'tcpdump']
+
+const hour: number = 3_600_000
+
+/** Root looks at these files now. The result tells which of them are closed, after this process has become the user. */
+export function watchFiles({ paths }: Asked): () => Closed[] {
+  const all = [...paths].map(([path, use]) => ({ path, use, barriers: listBarriers(path, use) }))
+  return () =>
+    all.flatMap(({ path, use, barriers }) =>
+      hasAccess(path, needed[use])
+        ? []
+        : { path, barriers: barriers.filter(each => !hasAccess(each.path, each.lacks)) },
+    )
+}
+
+/** Sends each call through the door. */
+export async function testDoor(
+  calls: readonly AgentCall[],
+  account: Account,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Pick<Lacks, 'door' | 'refusals'>> {
+  if (calls.length === 0 || account.uid === 0) return { refusals: [] }
+  const program: string = process.execPath
+  const isOpen: boolean = (await tryDoor(account, deadline)).ok
+  const refusal: string | undefined = isOpen ? undefined : findRefusal(program)
+  if (refusal !== undefined) return { refusals: [refusal] }
+  const allowed: string[] = readAllowed(nameDoor(account)) ?? []
+  const allow: string[] = [...new Set(calls.flatMap(({ risky }) => risky))].filter(
+    each => !allowed.includes(each),
+  )
+  if (!isOpen || allow.length > 0 || !isUnitCurrent(program))
+    return { door: { program, allow }, refusals: [] }
+  const answers = await Promise.all(
+    calls.map(({ check, argv }) =>
+      askDoor(account, { words: [check.name, ...argv], colour: false, isNrpe: false }, deadline),
+    ),
+  )
+  const reasons: string[] = [
+    ...answers.flatMap(each => (each.ok ? [] : `the door stays closed, because ${each.text}`)),
+    ...(await findProxies(probes, deadline)).flatMap(({ name, config, isGenuine }) => {
+      if (!isGenuine)
+        return `the door stays closed for a process of ${name} that is neither root nor the main process of its unit`
+      const changeable = config.ok ? config.value.files.map(findChangeable).find(Boolean) : undefined
+      return changeable
+        ? `the door stays closed for ${name}, because another user than root may change ${changeable}`
+        : []
+    }),
+  ]
+  return { refusals: [...new Set(reasons)] }
+}
+
+export async function findRefusedPing(
+  { programs }: Asked,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<string | undefined> {
+  if (!programs.get('ping')) return undefined
+  const answer = await probes.ping(
+    { target: '127.0.0.1', packets: 1, interval: 1, seconds: 1, size: 56 },
+    deadline,
+  )
+  const path = await probes.findProgram('ping')
+  return !answer.ok && answer.kind === 'denied' && path.ok ? path.value : undefined
+}
+
+/** A container may have a log of its own. */
+export async function lacksLog({ programs }: Asked, probes: Probes, deadline: Deadline): Promise<boolean> {
+  if (!programs.has('journalctl')) return false
+  const located = await locateConfig({}, probes)
+  if (located.ok && located.value.manager?.isContainer) return false
+  const log = await readLog({ since: deadline.today() - hour, kernel: true }, probes, deadline)
+  return !log.ok && log.kind === 'missing'
+}
+
+export async function hidesProcesses(probes: Probes): Promise<boolean> {
+  const mounts = await readTextFile('/proc/mounts', 16_000_000, probes)
+  const options: string =
+    [...(mounts.ok ? mounts.value : '').matchAll(/^\S+ \/proc proc (\S+)/gm)].at(-1)?.[1] ?? ''
+  return options.includes('hidepid=') && !/\bgid=[1-9]/.test(options)
+}

@@ -1,0 +1,33 @@
+import { version } from '@lvs/checks/runtime'
+import { flag, single, text } from '@lvs/plugin'
+import { renderSections } from '@lvs/plugin/runner'
+
+/** The options of `lvs-checks permissions`. */
+export const permissionsOptions = {
+  user: single(text('NAME', 'nagios'), {
+    short: 'u',
+    help: 'User of the monitoring agent. Default: the user of NRPE or Icinga 2 on this host.',
+  }),
+  ssh: flag({
+    help: 'Test the checks that the monitoring host runs by ssh, with the packet filter. Default of --user: lvs-checks.',
+    since: '0.6.0',
+  }),
+  help: flag({ short: 'h', help: 'Print this help.' }),
+} as const
+
+export function permissionsHelp(): string {
+  return `${[
+    `lvs-checks permissions ${version} - What the monitoring agent cannot read on this host, and how to grant it`,
+    '',
+    'Usage',
+    '  lvs-checks permissions',
+    '      Run it as root on each director and real server. It changes nothing.',
+    '  lvs-checks permissions | sh',
+    '      Grant what is missing. The output contains commands and comments.',
+    '  lvs-checks permissions check_vip_ping -H 192.0.2.10',
+    '      Test such commands instead of those of the agent, for example on the monitoring host.',
+    ...renderSections(permissionsOptions, ''),
+    '',
+    'Exit codes: 0 nothing is missing, 1 something is missing, 3 unknown.',
+  ].join('\n')}\n`
+}

@@ -1,0 +1,131 @@
+import { findProgram, locateConfig, type Probes, readTextFile } from '@lvs/checks/probe'
+import { parseCommand } from '@lvs/checks/runtime'
+import { exitCodes, type Signal, type Values } from '@lvs/plugin'
+import {
+  asksFor,
+  type Result,
+  type RunningDeadline,
+  renderLine,
+  run,
+  startDeadline,
+} from '@lvs/plugin/runner'
+import { findCalls, readNrpe } from '#agent/nrpe-calls.ts'
+import { setupUser } from '#site/file/ssh-login.ts'
+import { firewallReaders } from '#site/plan/firewall.ts'
+import { type AgentCall, type Loaders, readAgentCall } from '../ssh/allowed.ts'
+import { type Account, becomeUser, chooseAccount } from './account.ts'
+import type { Host } from './grants.ts'
+import { findRefusedPing, hidesProcesses, lacksLog, neededPrograms, testDoor, watchFiles } from './lacks.ts'
+import { permissionsHelp, permissionsOptions } from './options.ts'
+import { type Asked, nothingAsked, recordProbes } from './record.ts'
+import { renderReport } from './report.ts'
+
+type Calls = readonly (readonly string[])[]
+
+const seconds = 60
+
+/** `lvs-checks permissions`: what the user of the agent cannot read on this host, and the commands that grant it. */
+export async function runPermissions(
+  words: readonly string[],
+  signal: Signal,
+  checks: Loaders,
+  probes: Probes,
+): Promise<Result> {
+  if (asksFor(permissionsOptions, words, 'help'))
+    return { exitCode: exitCodes.UNKNOWN, stdout: permissionsHelp() }
+  const starts: number[] = words.flatMap((word, at) => (Object.hasOwn(checks, word) ? at : []))
+  const parsed = parseCommand(permissionsOptions, words.slice(0, starts[0]))
+  if (!parsed.ok) return refuse(parsed.problem)
+  const calls: string[][] = starts.map((start, at) => words.slice(start, starts[at + 1]))
+  using deadline = startDeadline(seconds, signal)
+  return await testHost(parsed.values, calls, checks, probes, deadline)
+}
+
+/**
+ * Runs the checks of this host as root, and notes what they read. Then it tries the door. Finally it becomes the user of the agent,
+ * and tries to read the same.
+ */
+async function testHost(
+  { user, ssh }: Values<typeof permissionsOptions>,
+  given: Calls,
+  checks: Loaders,
+  probes: Probes,
+  deadline: RunningDeadline,
+): Promise<Result> {
+  const nrpe = await readNrpe(probes)
+  const account = await chooseAccount(user, ssh ? setupUser : nrpe.user, probes, deadline)
+  if (typeof account === 'string') return refuse(account)
+  const calls: Calls =
+    given.length > 0
+      ? given
+      : ssh
+        ? await findSshCalls(Object.keys(checks), probes)
+        : await findCalls(nrpe.commands, Object.keys(checks), probes)
+  if (calls.length === 0) return refuse(noCalls)
+  const takesAny = calls.some(words => words.join(' ') === 'check_lvs_director')
+  const located = takesAny ? await locateConfig({}, probes) : undefined
+  if (located?.ok === false && located.kind === 'malformed') return refuse(`${located.text}: ${nameFile}`)
+  const behindDoor = await Promise.all(calls.map(words => readOwnCall(words, checks)))
+  const ofDoor: Asked = nothingAsked()
+  const ofUser: Asked = nothingAsked()
+  await Promise.all(
+    calls.map(async ([name = '', ...words], at) => {
+      const check = await checks[name]?.()
+      const surroundings = { probes: recordProbes(probes, behindDoor[at] ? ofDoor : ofUser), colour: false }
+      return check && run(check, words, deadline.signal, surroundings)
+    }),
+  )
+  const doorCalls: AgentCall[] = behindDoor.filter(each => each !== undefined)
+  const found = {
+    ...(await testDoor(doorCalls, account, probes, deadline)),
+    programs: neededPrograms.filter(each =>
+      [ofDoor, ofUser].some(({ programs }) => programs.get(each) === false),
+    ),
+    noLog: await lacksLog(ofDoor, probes, deadline),
+    processes: doorCalls.length > 0 && (await hidesProcesses(probes)),
+  }
+  const listUnseen = watchFiles(found.door || found.refusals.length > 0 ? ofDoor : nothingAsked())
+  const listClosed = watchFiles(ofUser)
+  const host: Host = await describeHost(account, probes)
+  if (host.isRoot) becomeUser(account)
+  const ping = await findRefusedPing(ofUser, probes, deadline)
+  const unseen: string[] = listUnseen().map(({ path }) => path)
+  return renderReport({ ...found, unseen, closed: listClosed(), ping }, host, calls.length)
+}
+
+/** undefined unless it is a call of the agent, about this host. */
+async function readOwnCall(words: readonly string[], checks: Loaders): Promise<AgentCall | undefined> {
+  const call = await readAgentCall(words, 'the door', checks).catch(error => {
+    if (!(error instanceof RangeError)) throw error
+  })
+  const isRemote = words[0] !== 'check_vip_conflict' && call?.risky.some(each => each.startsWith('hostname='))
+  return isRemote ? undefined : (call ?? undefined)
+}
+
+async function describeHost(account: Account, probes: Probes): Promise<Host> {
+  const selinux = await readTextFile('/sys/fs/selinux/enforce', 100, probes)
+  return {
+    account,
+    isRoot: process.getuid?.() === 0,
+    family: (await probes.thisHost()).family,
+    missingTools: (['setcap', 'setfacl'] as const).filter(name => findProgram(name) === undefined),
+    enforcesSelinux: selinux.ok && selinux.value.trim() === '1',
+  }
+}
+
+/** Only the monitoring host knows them. A real server needs the same permissions for any VIP and port. */
+async function findSshCalls(checks: readonly string[], probes: Probes): Promise<Calls> {
+  const ofDirector: Calls = await findCalls({}, checks, probes)
+  const usual: Calls =
+    ofDirector.length > 0 ? ofDirector : [['check_lvs_realserver', '--method', 'NAT', '-p', '80']]
+  return usual.map(words => (firewallReaders.includes(words[0] ?? '') ? [...words, '--firewall'] : words))
+}
+
+const noCalls =
+  'found no checks in the configuration of NRPE, and no keepalived: name a check with its options, such as lvs-checks permissions check_vip_ping -H 192.0.2.10'
+
+const nameFile = 'name the file, as in lvs-checks permissions check_lvs_director --config FILE'
+
+function refuse(text: string): Result {
+  return { exitCode: exitCodes.UNKNOWN, stdout: `# ${renderLine('LVS PERMISSIONS', 'UNKNOWN', text)}` }
+}

@@ -1,0 +1,64 @@
+import { dirname, resolve } from 'node:path'
+import type { ConfigFiles } from '@lvs/checks/parsers'
+import { makeReadOnly, nameOnHost, type Outcome, type Probes } from '@lvs/checks/probe'
+
+/** Everything that checks asked of this host. */
+export interface Asked {
+  /** The files and folders that exist, with what the checks did with them. */
+  readonly paths: Map<string, Use>
+  /** Whether each program is installed. */
+  readonly programs: Map<string, boolean>
+}
+
+/** For `see`, access to the folders above is enough. */
+export type Use = 'read' | 'list' | 'see'
+
+export function nothingAsked(): Asked {
+  return { paths: new Map(), programs: new Map() }
+}
+
+/** Probes that write down what they are asked. */
+export function recordProbes(probes: Probes, asked: Asked): Probes {
+  const note = (given: string, use: Use): void => {
+    const path: string = resolve(nameOnHost(given))
+    if (!/^\/(?:proc|sys)\//.test(path) && (asked.paths.get(path) ?? 'see') === 'see')
+      asked.paths.set(path, use)
+  }
+  const notePath = <Answer extends Outcome<unknown>>(path: string, use: Use, answer: Answer): Answer => {
+    if (answer.ok || answer.kind === 'denied') note(path, use)
+    return answer
+  }
+  const noteProgram = <Answer extends Outcome<unknown>>(program: string, answer: Answer): Answer => {
+    asked.programs.set(program, answer.ok || answer.kind !== 'missing')
+    return answer
+  }
+  return {
+    ...probes,
+    // The checks run as root here, and would leave their cache behind.
+    store: makeReadOnly(probes.store),
+    ping: async (...rest) => noteProgram('ping', await probes.ping(...rest)),
+    command: async (program, ...rest) => noteProgram(program, await probes.command(program, ...rest)),
+    findProgram: async program => noteProgram(program, await probes.findProgram(program)),
+    readFile: async (path, ...rest) => notePath(path, 'read', await probes.readFile(path, ...rest)),
+    readFileStart: async (path, ...rest) => notePath(path, 'read', await probes.readFileStart(path, ...rest)),
+    readFileEnd: async (path, ...rest) => notePath(path, 'read', await probes.readFileEnd(path, ...rest)),
+    listFolder: async (path, ...rest) => notePath(path, 'list', await probes.listFolder(path, ...rest)),
+    describeFile: async path => notePath(path, 'see', await probes.describeFile(path)),
+    configFiles: async (path, ...rest) => {
+      const answer = await probes.configFiles(path, ...rest)
+      if (!answer.ok) return notePath(path, 'read', answer)
+      noteConfig(answer.value, note)
+      return answer
+    },
+  }
+}
+
+function noteConfig({ sources }: ConfigFiles, note: (path: string, use: Use) => void): void {
+  for (const { path } of sources.main) note(path, 'read')
+  for (const [key, files] of sources.includes) {
+    for (const { path, status } of files) {
+      if (status === 'read' || status === 'unreadable') note(path, 'read')
+      if (/\0.*[*?[]/.test(key)) note(dirname(path), 'list')
+    }
+  }
+}

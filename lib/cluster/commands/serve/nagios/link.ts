@@ -1,0 +1,159 @@
+import type { Socket } from 'node:net'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { exitCodes, type Signal } from '@lvs/plugin'
+import { renderLine, Switch } from '@lvs/plugin/runner'
+import {
+  formatAnswer,
+  type Job,
+  type JobResult,
+  messageEnd,
+  parseJob,
+} from '#parsers/monitoring/nagios-job.ts'
+import type { Journal } from './open-jobs.ts'
+
+/** Runs a job. Never throws. */
+export type RunJob = (job: Job, signal: Signal) => Promise<JobResult>
+
+/** Nagios itself reads messages of at most 1 MB. */
+const longestMessage = 16_000_000
+
+const interrupted: JobResult = {
+  waitStatus: exitCodes.UNKNOWN << 8,
+  stdout: renderLine('LVS', 'UNKNOWN', 'lvs-checks serve was stopped before this check finished'),
+}
+
+/**
+ * One connection to Nagios, which has registered a worker. Each job gets exactly one answer: Nagios would forget a service for
+ * eleven minutes if its job had none (docs/dev/adr/0015-one-process-for-all-checks.md).
+ */
+export class Link {
+  /** Jobs that came after `close`. */
+  crossed = 0
+  readonly closed: Promise<void>
+  readonly #socket: Socket
+  readonly #journal: Journal
+  readonly #runJob: RunJob
+  readonly #starts = new StartQueue()
+  /** By the id of the job. The old tables of a Map would keep finished jobs in memory until a full collection. */
+  readonly #running: Record<number, { readonly began: number; abandon(result: JobResult): void }> = {}
+  #rest = ''
+  #answers = { ids: [] as number[], text: '' }
+
+  constructor(socket: Socket, journal: Journal, runJob: RunJob) {
+    this.#socket = socket
+    this.#journal = journal
+    this.#runJob = runJob
+    this.closed = new Promise<void>(resolve => socket.once('close', resolve)).then(() => this.interrupt())
+    socket.on('error', () => undefined).setEncoding('utf8')
+    socket.on('data', (text: string) => this.#receive(text)).resume()
+    for (const job of [...journal.open.values()].map(parseJob)) if (job !== undefined) this.#start(job)
+  }
+
+  get isOpen(): boolean {
+    return !this.#socket.destroyed
+  }
+
+  /** How long the oldest job has been waiting for its result; 0 without jobs. */
+  get waitingMs(): number {
+    const [oldest] = Object.values(this.#running)
+    return oldest === undefined ? 0 : Math.max(1, Date.now() - oldest.began)
+  }
+
+  /** Whether a job has been running for less than this time. */
+  hasJobWithin(ms: number): boolean {
+    return Object.values(this.#running).some(({ began }) => Date.now() - began < ms)
+  }
+
+  /** The jobs that run are UNKNOWN. */
+  interrupt(): void {
+    for (const { abandon } of Object.values(this.#running)) abandon(interrupted)
+  }
+
+  /** Nagios loses the jobs that it sends in this instant: see leaveNagios(). */
+  async close(): Promise<void> {
+    this.#send()
+    this.#socket.end()
+    await Promise.race([this.closed, sleep(1_000)])
+    this.#socket.destroy()
+  }
+
+  #receive(text: string): void {
+    const messages = (this.#rest + text).split(messageEnd)
+    this.#rest = messages.pop() ?? ''
+    if (this.#rest.length > longestMessage) this.#socket.destroy()
+    const jobs: Job[] = []
+    for (const message of messages) {
+      const job = parseJob(message)
+      if (job === undefined) continue
+      if (this.#socket.writableEnded) {
+        this.crossed++
+        continue
+      }
+      // A process that crashed has read these jobs, but not noted them.
+      for (let id = Math.max(this.#journal.nextId, job.id - 10_000); id < job.id; id++)
+        this.#answer({ id, type: job.type }, interrupted, Date.now())
+      this.#journal.add(job.id, message)
+      jobs.push(job)
+    }
+    this.#journal.save()
+    for (const job of jobs) this.#start(job)
+  }
+
+  #start(job: Job): void {
+    const { id } = job
+    let began = Date.now()
+    const signal = new Switch()
+    const finish = (result: JobResult) => {
+      if (this.#running[id] === undefined) return
+      delete this.#running[id]
+      clearTimeout(timer)
+      this.#answer(job, result, began)
+    }
+    const abandon = (result: JobResult) => {
+      finish(result)
+      signal.abort()
+    }
+    const timer = setTimeout(abandon, job.seconds * 1000, { waitStatus: undefined, stdout: '' })
+    this.#running[id] = { began, abandon }
+    this.#starts.add(() => {
+      began = Date.now()
+      if (!signal.aborted) void this.#runJob(job, signal).then(finish)
+    })
+  }
+
+  #answer(job: Pick<Job, 'id' | 'type'>, result: JobResult, began: number): void {
+    if (this.#answers.ids.push(job.id) === 1) setTimeout(() => this.#send(), gatherMs)
+    this.#answers.text += formatAnswer(job, result, began, Math.max(began, Date.now()))
+  }
+
+  #send(): void {
+    const { ids, text } = this.#answers
+    this.#answers = { ids: [], text: '' }
+    if (ids.length === 0 || !this.#socket.writable) return
+    this.#socket.write(text, () => {
+      if (this.#socket.destroyed) return
+      this.#journal.remove(ids)
+      this.#journal.save()
+    })
+  }
+}
+
+/** Jobs that come within this time start together, and answers leave together. That saves wake-ups and writes. */
+const gatherMs = 5
+/** After so many starts, running checks read from their sockets. Otherwise a server would seem slow. */
+const atOnce = 16
+
+/** Starts jobs in small groups. */
+class StartQueue {
+  readonly #waiting: (() => void)[] = []
+
+  add(start: () => void): void {
+    if (this.#waiting.push(start) === 1) setTimeout(this.#startSome, gatherMs)
+  }
+
+  readonly #startSome = (): void => {
+    const some = this.#waiting.splice(0, atOnce)
+    if (this.#waiting.length > 0) setImmediate(this.#startSome)
+    for (const start of some) start()
+  }
+}

@@ -1,0 +1,187 @@
+import { randomUUID } from 'node:crypto'
+import { once } from 'node:events'
+import { Socket } from 'node:net'
+import { join } from 'node:path'
+import { setImmediate as afterReading, setTimeout as sleep } from 'node:timers/promises'
+import { Stamps } from '@lvs/checks/probe'
+import { state } from '@lvs/plugin'
+import { codeOf, count, quote } from '@lvs/plugin/text'
+import type { Log } from '../log.ts'
+import { type Front, patienceMs } from '../receiver.ts'
+import type { Runner } from '../runner/runner.ts'
+import { ownWords, runAfterDeath } from '../self.ts'
+import { Jobs } from './jobs.ts'
+import { Link, type RunJob } from './link.ts'
+import { Journal } from './open-jobs.ts'
+import { confirmMs, endForgottenPause, pauseNagios } from './pause.ts'
+import { askNagios, busyMs, connectToNagios, findQuerySocket } from './query-socket.ts'
+
+/**
+ * Nagios sends SIGKILL to the pid of a worker at each reload, and Naemon hangs without one. No process can have this one.
+ * Naemon drops checks beyond max_jobs, so our own queue sets the limit.
+ */
+const registration = '@wproc register name=lvs-checks;pid=2147483647;max_jobs=20000'
+
+const hasClosed = 'Nagios has closed the connection'
+const reasons: Readonly<Record<string, string>> = {
+  ENOENT: 'Nagios is not running',
+  ECONNREFUSED: 'Nagios is not running',
+  ECONNRESET: hasClosed,
+  EPIPE: hasClosed,
+  ABORT_ERR: 'Nagios does not answer',
+  EACCES: 'permission denied: run lvs-checks serve as the user of Nagios',
+}
+
+/**
+ * Works for Nagios or Naemon whenever it runs.
+ * @param given the socket of its query handler; by default it is searched for
+ * @param folder for the journals
+ */
+export function serveNagios(given: string | undefined, folder: string, runner: Runner, log: Log): Front {
+  const jobs = new Jobs(runner, log)
+  const stopping = new AbortController()
+  const rest = (ms: number, signal = stopping.signal) => sleep(ms, 0, { signal }).catch(() => undefined)
+  let path: string | undefined
+  let problem: string | undefined = 'not connected yet'
+
+  /** One connection for each check: of a worker with several plugins, Nagios would later use freed memory. */
+  const work = async (querySocket: string) => {
+    const { signal } = stopping
+    const file = new Stamps()
+    file.stat(querySocket)
+    using cleanUp = new DisposableStack()
+    const connections: NewConnection[] = []
+    for (const plugin of runner.names) {
+      const socket = cleanUp.adopt(await connectToNagios(querySocket, signal), each => each.destroy())
+      connections.push({ plugin, socket, journal: cleanUp.use(Journal.create(join(folder, randomUUID()))) })
+    }
+    const inherited = connections.flatMap(({ socket, journal }) => [socket, journal.descriptor])
+    cleanUp.defer(
+      runAfterDeath([...ownWords, 'serve', '--heir', querySocket, `${connections.length}`], ...inherited),
+    )
+    const links: Link[] = []
+    try {
+      const add = async (each: NewConnection) => links.push(await register(each, jobs.run))
+      for (const each of await Promise.allSettled(connections.map(add)))
+        if (each.status === 'rejected') throw each.reason
+      problem = undefined
+      log.event(`working for Nagios at ${querySocket}`)
+      void endForgottenPause(querySocket, log)
+      const lost = new AbortController()
+      for (const link of links) void link.closed.then(() => lost.abort())
+      const over: AbortSignal = AbortSignal.any([signal, lost.signal])
+      // A child of Naemon may keep our connections open after a reload, but the socket is a new file then.
+      while (file.areUnchanged() && !over.aborted) await rest(5_000, over)
+      problem = hasClosed
+    } finally {
+      await leaveNagios(links, querySocket, log)
+    }
+  }
+  const keepWorking = async () => {
+    while (!stopping.signal.aborted) {
+      path = given ?? findQuerySocket()
+      const before = problem
+      if (path !== undefined) {
+        await work(path).catch(error => {
+          problem = reasons[codeOf(error)] ?? String(Object(error).message)
+        })
+      }
+      if (problem !== before && !stopping.signal.aborted) log.event(`waiting for ${path}: ${problem}`)
+      await rest(path === undefined ? 10_000 : 500)
+    }
+  }
+  const ended = keepWorking()
+  return {
+    describe: () => {
+      if (path === undefined) return undefined
+      const { all, inShell } = jobs.counts
+      const sent = `has sent ${count(all, 'check')}${inShell === 0 ? '' : `, and ${inShell} of them needed a process`}`
+      if (problem === undefined) return state('OK', `Nagios at ${path} ${sent}`)
+      return state('WARNING', `no checks come from ${path}: ${problem}`)
+    },
+    stop: () => {
+      stopping.abort()
+      return ended
+    },
+  }
+}
+
+/** A connection before its registration. */
+interface NewConnection {
+  readonly plugin: string
+  readonly socket: Socket
+  readonly journal: Journal
+}
+
+/** Waits for the answer even if the process is stopping, because jobs may follow it at once. */
+async function register({ plugin, socket, journal }: NewConnection, runJob: RunJob): Promise<Link> {
+  socket.write(`${registration};plugin=${plugin}\0`)
+  await once(socket, 'readable', { signal: AbortSignal.timeout(busyMs) })
+  const answer = String(socket.read(3) ?? '')
+  if (answer === '') throw new Error(hasClosed)
+  if (answer !== 'OK\0')
+    throw new Error(`Nagios has refused the worker: ${quote(answer + (socket.read() ?? ''))}`)
+  return new Link(socket, journal, runJob)
+}
+
+/**
+ * Finishes the jobs of a process that has died. From 3 on, each pair of file descriptors is a connection and its journal.
+ * @param words the socket of the query handler, and the number of pairs
+ */
+export async function inheritJobs(
+  [path = '', pairs]: readonly string[],
+  runner: Runner,
+  log: Log,
+): Promise<void> {
+  const journals = Array.from({ length: Number(pairs) }, (_, at) => new Journal(4 + 2 * at))
+  const begun = journals.reduce((sum, { open }) => sum + open.size, 0)
+  if (begun > 0) log.event(`lvs-checks serve has died: finishing ${count(begun, 'check')} that it had begun`)
+  const { run } = new Jobs(runner, log)
+  const links = journals.map(journal => new Link(new Socket({ fd: journal.descriptor - 1 }), journal, run))
+  // Only the number of the next job shows whether the journal lacks one.
+  await sleep(1_100)
+  await leaveNagios(links, path, log)
+}
+
+/** A job that has run for so long is slow, so Nagios does not have to pause for it. */
+const quickMs = 300
+
+/**
+ * Closes the connections without losing a job. Nagios would lose one that crosses our goodbye, so it has to pause for a moment.
+ * @param path the socket of the query handler
+ */
+async function leaveNagios(links: readonly Link[], path: string, log: Log): Promise<void> {
+  const began: number = performance.now()
+  const close = () => Promise.all(links.map(link => link.close()))
+  // Naemon gives the open jobs to its own workers.
+  if (!links.some(link => link.isOpen) || (await askNagios(path, 'command help'))?.includes('naemon')) {
+    await close()
+    return
+  }
+  const hasNoJobFor = (ms: number) => () => links.every(link => link.waitingMs <= ms)
+  const haveHadTime = (): boolean => !links.some(link => link.hasJobWithin(patienceMs))
+  for (;;) {
+    const hasTime = await waitUntil(hasNoJobFor(quickMs), began + patienceMs)
+    await using _ = await pauseNagios(path, began + confirmMs)
+    // Slow checks may always overlap, as in an outage. To interrupt one during an alarm would send two mails.
+    if (!hasTime) await waitUntil(haveHadTime, performance.now() + patienceMs)
+    else if (!(await waitUntil(hasNoJobFor(0), performance.now() + quickMs))) continue
+    for (const link of links) link.interrupt()
+    await close()
+    break
+  }
+  const lost = links.reduce((sum, link) => sum + link.crossed, 0)
+  if (lost > 0)
+    log.event(
+      `Nagios has sent ${count(lost, 'check')} just as we left, and waits eleven minutes for the result`,
+    )
+}
+
+async function waitUntil(isTrue: () => boolean, end: number): Promise<boolean> {
+  while (performance.now() < end) {
+    await sleep(5)
+    await afterReading()
+    if (isTrue()) return true
+  }
+  return false
+}

@@ -1,0 +1,70 @@
+import { once } from 'node:events'
+import { createServer } from 'node:net'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type LoadControl, parseLoadControl, pausedLoad } from '#parsers/monitoring/load-control.ts'
+import type { Log } from '../log.ts'
+import { patienceMs } from '../receiver.ts'
+import { ownWords, runAfterDeath } from '../self.ts'
+import { answerMs, askNagios, busyMs } from './query-socket.ts'
+
+/** All pauses of one goodbye must be confirmed within this time. */
+export const confirmMs: number = patienceMs + busyMs
+
+/** The confirmation, the last jobs, and the end of the pause. No process keeps the lock longer. */
+export const longestGoodbyeMs: number = confirmMs + patienceMs + 3 * answerMs
+
+/**
+ * Makes Nagios start no checks, by its load control. A pause that never ends would stop all monitoring. So if this process
+ * dies, `serve --resume` ends it.
+ * @param until ends the wait for the lock and for Nagios, on the clock of `performance.now()`
+ * @returns ends the pause
+ */
+export async function pauseNagios(path: string, until: number): Promise<AsyncDisposable> {
+  const pause = new AsyncDisposableStack()
+  const lock = pause.use(await takeLock(until - answerMs))
+  const load = await askLoadControl(path, until - performance.now())
+  // Only the process that has begun a pause knows the settings before it.
+  if (load === undefined || (load.isPaused && lock === undefined)) return pause
+  const cancel = runAfterDeath([...ownWords, 'serve', '--resume', path, load.usual])
+  pause.defer(async () => {
+    if (await resumeNagios(path, load.usual)) cancel()
+  })
+  await askNagios(path, `core loadctl ${pausedLoad}`, until - performance.now())
+  return pause
+}
+
+/**
+ * Nagios keeps its settings during a reload, but cannot be asked then.
+ * @param ms no try begins after this time
+ */
+export async function resumeNagios(path: string, settings: string, ms: number = answerMs): Promise<boolean> {
+  const until: number = performance.now() + ms
+  while (performance.now() < until) {
+    if ((await askNagios(path, `core loadctl ${settings}`))?.startsWith('200')) return true
+    await sleep(500)
+  }
+  return false
+}
+
+/** Ends a pause whose process was killed together with its guard. */
+export async function endForgottenPause(path: string, log: Log): Promise<void> {
+  if (!(await askLoadControl(path))?.isPaused) return
+  await using _ = await takeLock(performance.now() + longestGoodbyeMs)
+  const load = await askLoadControl(path)
+  if (load?.isPaused && (await resumeNagios(path, load.usual)))
+    log.event('Nagios was still paused by a process that was killed: it starts checks again')
+}
+
+async function askLoadControl(path: string, ms?: number): Promise<LoadControl | undefined> {
+  return parseLoadControl((await askNagios(path, 'core loadctl', ms)) ?? '')
+}
+
+/** One process must not end the pause of another. The kernel frees this name at its death. Anybody can take it, so the wait has an end. */
+async function takeLock(until: number): Promise<AsyncDisposable | undefined> {
+  while (performance.now() < until) {
+    const lock = createServer(socket => socket.destroy()).listen('\0lvs-checks pauses Nagios')
+    if (await once(lock, 'listening').catch(() => false)) return lock
+    await sleep(20)
+  }
+  return undefined
+}

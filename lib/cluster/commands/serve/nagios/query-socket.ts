@@ -1,0 +1,64 @@
+import { once } from 'node:events'
+import { existsSync } from 'node:fs'
+import { connect, type Socket } from 'node:net'
+import { dirname, resolve } from 'node:path'
+import { addAbortSignal } from 'node:stream'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { listSystems } from '@lvs/checks/core'
+import { readFile } from '@lvs/checks/probe'
+import { codeOf } from '@lvs/plugin/text'
+
+/** The main files of Debian, Red Hat, a build from source and Naemon, each with the socket that it uses by default. */
+const installations = [
+  ...listSystems().map(({ nagios }) => [nagios.main, nagios.socket] as const),
+  ['/usr/local/nagios/etc/nagios.cfg', '/usr/local/nagios/var/rw/nagios.qh'],
+  ['/etc/naemon/naemon.cfg', '/var/lib/naemon/naemon.qh'],
+] as const
+
+/** The socket of the query handler of Nagios or Naemon; undefined if neither is installed. */
+export function findQuerySocket(): string | undefined {
+  const sockets = installations
+    .filter(([config]) => existsSync(config))
+    .map(([config, usual]) => {
+      const read = readFile(config, 1_000_000)
+      const [, named] = /^query_socket=(\S+)/m.exec(read.ok ? read.value.toString() : '') ?? []
+      return named === undefined ? usual : resolve(dirname(config), named)
+    })
+  return sockets.find(existsSync) ?? sockets[0]
+}
+
+/** A busy Nagios may answer late, and would then send jobs to a worker that has left. So a registration and a pause wait this long. */
+export const busyMs: number = 30_000
+
+/** Each other question waits this long. */
+export const answerMs: number = 5_000
+
+/** Asks the query handler one question. Returns undefined if it does not answer. */
+export async function askNagios(
+  path: string,
+  question: string,
+  ms: number = answerMs,
+): Promise<string | undefined> {
+  if (ms <= 0) return undefined
+  const signal = AbortSignal.timeout(Math.ceil(ms))
+  try {
+    const socket = addAbortSignal(signal, await connectToNagios(path, signal))
+    for await (const answer of socket.end(`#${question}\0`)) return String(answer)
+  } catch {
+    // It is not running, or it hangs.
+  }
+  return undefined
+}
+
+export async function connectToNagios(path: string, signal: AbortSignal): Promise<Socket> {
+  const socket = connect(path).on('error', () => undefined)
+  try {
+    await once(socket, 'connect')
+    return socket
+  } catch (error) {
+    if (codeOf(error) !== 'EAGAIN') throw error
+    // Only a few connections fit into the queue of the socket.
+    await sleep(20, 0, { signal })
+    return connectToNagios(path, signal)
+  }
+}

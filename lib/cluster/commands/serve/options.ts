@@ -1,0 +1,62 @@
+import { version } from '@lvs/checks/runtime'
+import { file, flag, integer, port, single, type Values, withDefault } from '@lvs/plugin'
+import { renderSections } from '@lvs/plugin/runner'
+
+/** The CheckCommands for Icinga 2 rely on these four. */
+export const runFolder = '/run/lvs-checks'
+export const offerFolder = 'icinga'
+export const certificateName = 'lvs-checks'
+export const icingaUser = 'icinga'
+
+const folder = { ...file, placeholder: 'DIR' }
+
+export const serveOptions = {
+  status: flag({ help: 'Show what the running process does. The output is that of a check.' }),
+  'max-checks': withDefault(integer(1, 100_000), '1000', {
+    help: 'Checks over the network that run at once. The others wait.',
+  }),
+  'max-threads': withDefault(integer(1, 256), '8', {
+    help: 'Checks that read keepalived.conf or examine this host at once, each in a thread of about 40 MB. The others wait.',
+  }),
+  folder: withDefault(folder, runFolder, { help: 'Folder for the files of the running process.' }),
+  help: flag({ short: 'h', help: 'Print this help.' }),
+  nagios: single(
+    { ...file, placeholder: 'SOCKET' },
+    {
+      help: 'Socket of the query handler. Default: query_socket of nagios.cfg or naemon.cfg.',
+      section: 'Nagios and Naemon',
+    },
+  ),
+  icinga: withDefault(folder, '/var/lib/icinga2', {
+    help: 'DataDir of Icinga. The CA in it signs a new key at each start.',
+    section: 'Icinga 2',
+  }),
+  cert: withDefault(file, '/etc/lvs-checks/icinga.crt', {
+    help: `For hosts without the CA: a certificate for the name ${certificateName}, signed with icinga2 pki sign-csr on the master.`,
+    section: 'Icinga 2',
+  }),
+  key: withDefault(file, '/etc/lvs-checks/icinga.key', {
+    help: 'The key of that certificate.',
+    section: 'Icinga 2',
+  }),
+  port: withDefault(port, '5668', { help: 'Port on 127.0.0.1.', section: 'Icinga 2' }),
+} as const
+
+export type ServeOptions = Values<typeof serveOptions>
+
+export function serveHelp(): string {
+  return `${[
+    `lvs-checks serve ${version} - Runs the checks for Nagios, Naemon or Icinga 2 in one process`,
+    '',
+    'Usage',
+    '  systemctl enable --now lvs-checks@nagios',
+    '      Start it as the user of the monitoring system, which needs no change.',
+    '  lvs-checks serve --status',
+    '      See that it is used.',
+    ...renderSections(serveOptions, ''),
+  ].join('\n')}\n`
+}
+
+/** Icinga has this output if it cannot send a check to serve. Its own function regex reads this pattern too. */
+export const unreachableOutput: RegExp =
+  /^(Can't connect to|TLS handshake with|Certificate validation failed for) IfW API/

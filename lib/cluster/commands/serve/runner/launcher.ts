@@ -1,0 +1,91 @@
+/**
+ * To start a program, Linux first copies the tables of all memory of its parent. That costs serve several times as much as
+ * a ping. So a small process, the launcher, starts the programs of the checks.
+ */
+import { type ChildProcess, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { type CommandOutcome, runChild } from '@lvs/checks/probe'
+import { type Deadline, remaining, type Signal } from '@lvs/plugin'
+import type { Log } from '../log.ts'
+import { type Channel, openChannel } from './channel.ts'
+import { type Limit, toDeadline, toLimit } from './limit.ts'
+
+const offer = {
+  command: (signal: Signal, program: string, argv: readonly string[], limit: Limit) =>
+    runChild(program, argv, toDeadline(limit, signal)),
+}
+
+/** After the deadline of a program, a launcher that still has not answered hangs. */
+const patienceMs: number = 10_000
+/** A launcher that cannot work must not cost a start for each program. */
+const restartMs: number = 60_000
+
+/** The life of the launcher. It ends with the process that has started it. */
+export async function launchPrograms(): Promise<void> {
+  openChannel(
+    { postMessage: message => process.send?.(message, () => undefined), on: process.on.bind(process) },
+    offer,
+  )
+  if (process.connected) await once(process, 'disconnect')
+}
+
+interface Running {
+  readonly child: ChildProcess
+  readonly channel: Channel<typeof offer>
+}
+
+/** Starts the launcher when it is needed. While it does not work, this process starts the programs itself. */
+export class Launcher {
+  readonly #words: readonly string[]
+  readonly #log: Log
+  #running: Running | undefined
+  #nextStart: number = 0
+
+  /** @param words a program that calls launchPrograms() */
+  constructor(words: readonly string[], log: Log) {
+    this.#words = words
+    this.#log = log
+  }
+
+  readonly run = async (
+    program: string,
+    argv: readonly string[],
+    deadline: Deadline,
+  ): Promise<CommandOutcome> => {
+    let timer: NodeJS.Timeout | undefined
+    try {
+      if (performance.now() >= this.#nextStart) this.#running ??= this.#start()
+      if (this.#running !== undefined) {
+        const { child, channel } = this.#running
+        timer = setTimeout(() => child.kill('SIGKILL'), remaining(deadline) + patienceMs)
+        return await channel.call('command', deadline.signal, program, argv, toLimit(deadline))
+      }
+    } catch (error) {
+      this.#log.seldom(`the launcher of programs has failed: ${error}`)
+    } finally {
+      clearTimeout(timer)
+    }
+    // The programs of the checks change nothing, so they may run twice.
+    return runChild(program, argv, deadline)
+  }
+
+  #start(): Running {
+    this.#nextStart = performance.now() + restartMs
+    const [program = '', ...argv] = this.#words
+    const child = spawn(program, argv, {
+      stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+      serialization: 'advanced',
+      detached: true,
+    })
+    const channel = openChannel<typeof offer>(
+      { postMessage: message => child.send(message), on: child.on.bind(child) },
+      {},
+    )
+    const end = (reason: unknown): void => {
+      if (this.#running?.child === child) this.#running = undefined
+      channel.close(reason)
+    }
+    child.on('error', end).once('exit', (code, signal) => end(`it has ended with ${signal ?? code}`))
+    return { child, channel }
+  }
+}

@@ -1,0 +1,180 @@
+import { fix } from '@lvs/checks/core'
+import { failure, matchWithin, type Probes, Turns } from '@lvs/checks/probe'
+import { type Call, unknownCheck, world } from '@lvs/checks/runtime'
+import type { Signal } from '@lvs/plugin'
+import {
+  graceMs,
+  loadCall,
+  type Result,
+  readLostTime,
+  reportBug,
+  reportOverload,
+  reportUnfinished,
+  runCall,
+  Switch,
+  starvedMs,
+  watchLostTime,
+} from '@lvs/plugin/runner'
+import { codeOf } from '@lvs/plugin/text'
+import type { Loaders } from '#agent/run-check.ts'
+import type { Log } from '../log.ts'
+import { Recent } from '../recent.ts'
+import { type Order, withVariables } from './order.ts'
+import { SshConnections } from './ssh-connections.ts'
+import { Standstill } from './standstill.ts'
+import { makeMainOffer } from './thread.ts'
+import { Overrun, type StartThread, Threads, threadMegabytes } from './threads.ts'
+import { rememberFiles } from './unchanged-files.ts'
+
+interface Limits {
+  readonly checks: number
+  readonly threads: number
+}
+
+/** So long may a regular expression block all other checks. */
+const matchMs = 10
+/** On a busy machine, a thread needs seconds to start. */
+const threadStartMs = 30_000
+/**
+ * A check waits only this share of its time for a thread. With less time left, it would overrun and cost that thread. The next
+ * one in the queue would then lose its time to the start of a new thread, and so on.
+ */
+const shareForThread = 2 / 3
+
+/** Runs the checks of all monitoring systems. Light ones share the main thread, and each other one gets a thread. */
+export class Runner {
+  readonly turns: Turns
+  readonly threads: Threads
+  readonly connections: SshConnections
+  /** Checks that have ended; of those, the ones that had no turn in time, and the ones that cost a thread. */
+  readonly counts = { done: 0, crowdedOut: 0, broken: 0 }
+  readonly #registry: Loaders
+  readonly #log: Log
+  readonly #calls = new Recent<Call>()
+  readonly #standstill = new Standstill()
+  readonly #probes = rememberFiles({ ...world, match: (...asked) => this.#match(...asked) })
+
+  constructor(registry: Loaders, limits: Limits, startThread: StartThread, log: Log) {
+    this.#registry = registry
+    this.#log = log
+    this.turns = new Turns(limits.checks)
+    this.connections = new SshConnections(log)
+    this.threads = new Threads(limits.threads, startThread, makeMainOffer(this.connections))
+  }
+
+  get names(): string[] {
+    return Object.keys(this.#registry)
+  }
+
+  /** Returns what the executable would print. Never throws. */
+  async run(order: Order): Promise<Result> {
+    const key = `${order.name}\0${order.words.join('\0')}`
+    const call = this.#calls.get(key) ?? (await this.#read(order, key))
+    const result = 'exitCode' in call ? call : await this.#runFairly(call, order)
+    this.counts.done++
+    return result
+  }
+
+  async #read({ name, words, variables }: Order, key: string): Promise<Call | Result> {
+    const load = Object.hasOwn(this.#registry, name) ? this.#registry[name] : undefined
+    if (load === undefined) return unknownCheck(name, this.names)
+    const call = await loadCall(await load(), words, withVariables(this.#probes, variables))
+    // A file of --extra-opts may change at any time.
+    return 'check' in call && call.values['extra-opts'].length === 0 ? this.#calls.keep(key, call) : call
+  }
+
+  /** If this process has stood still, a check may blame the service for the lost time. So it runs once more. */
+  async #runFairly(call: Call, order: Order): Promise<Result> {
+    const [result, hasStoodStill] = await this.#standstill.watch(() => this.#runInTurn(call, order))
+    if (result.exitCode === 0 || order.signal.aborted || !hasStoodStill) return result
+    this.#log.seldom('this process has stood still for seconds: checks that failed meanwhile run again')
+    return this.#runInTurn(call, order)
+  }
+
+  /** The time in the queue counts for -t. If it is lacking at the end, the service is not to blame: the result is UNKNOWN. */
+  async #runInTurn(call: Call, order: Order): Promise<Result> {
+    const isLight = call.mode.isLight?.(call.values) === true
+    const turns = isLight ? this.turns : this.threads.turns
+    const option = isLight ? '--max-checks' : '--max-threads'
+    const ms = call.values.timeout * 1000
+    const start = (signal: Signal, left: number) =>
+      isLight ? this.#runHere(call, order, signal) : this.#runInThread(call, order, signal, left)
+    if (turns.take()) return start(order.signal, ms)
+
+    const began = performance.now()
+    const stopWatching: () => void = watchLostTime()
+    const lostBefore: number = readLostTime()
+    const hasTurn = await turns.wait(isLight ? ms : ms * shareForThread, call.mode.isUrgent?.(call.values))
+    const isStarved: boolean = readLostTime() - lostBefore >= starvedMs
+    stopWatching()
+    const waited = performance.now() - began
+    if (hasTurn && waited < graceMs) return start(order.signal, ms)
+    if (hasTurn) {
+      const left = Math.max(0, Math.round(ms - waited))
+      const late = Switch.within(left, order.signal)
+      const result = await start(late, left)
+      if (!late.aborted || order.signal.aborted) return result
+    }
+    this.counts.crowdedOut++
+    const end: string = hasTurn ? `did not finish within ${call.values.timeout} s` : 'did not start'
+    const reason = `${end}: it waited ${(waited / 1000).toFixed(1)} s for other checks`
+    // A higher limit would only add to the load.
+    if (isStarved) return reportOverload(call, reason)
+    this.#log.seldom(`checks wait too long for their turn: raise ${option}, which is ${turns.most}`)
+    return reportUnfinished(call, reason, [fix(`Raise ${option} of lvs-checks serve on this host`)])
+  }
+
+  async #runHere(call: Call, { variables }: Order, signal: Signal): Promise<Result> {
+    const result = await runCall(call, signal, {
+      probes: withVariables(this.#probes, variables),
+      colour: false,
+    })
+    this.turns.giveBack()
+    return result
+  }
+
+  async #runInThread(
+    call: Call,
+    { name, words, variables }: Order,
+    signal: Signal,
+    ms: number,
+  ): Promise<Result> {
+    const stopWatching: () => void = watchLostTime()
+    const lostBefore: number = readLostTime()
+    try {
+      return await this.threads.use(ms + 3 * graceMs, thread =>
+        thread.call('check', signal, name, words, variables),
+      )
+    } catch (error) {
+      const reason = explainEnd(error, call)
+      this.counts.broken++
+      this.#log.event(`${name} ${reason ?? `has crashed (${error})`}: its thread was ended`)
+      if (reason === undefined) return reportBug(call.check, error)
+      return (readLostTime() - lostBefore < starvedMs ? reportUnfinished : reportOverload)(call, reason)
+    } finally {
+      stopWatching()
+    }
+  }
+
+  /** Most patterns need microseconds. The others start again in a thread. */
+  async #match(pattern: RegExp, text: string, ms: number): ReturnType<Probes['match']> {
+    const quick = matchWithin(pattern, text, matchMs)
+    if (quick.ok || quick.kind !== 'timeout' || ms <= matchMs) return quick
+    if (!(await this.threads.turns.wait(ms)))
+      return failure('timeout', 'the pattern is slow, and all threads were busy')
+    const signal = new Switch()
+    return this.threads
+      .use(threadStartMs + ms, thread => thread.call('match', signal, pattern, text, ms))
+      .catch(error => {
+        this.#log.seldom(`the thread of a slow pattern has failed: ${error}`)
+        return failure('timeout', 'the pattern is slow, and its thread has failed')
+      })
+  }
+}
+
+function explainEnd(error: unknown, { values }: Call): string | undefined {
+  if (error instanceof Overrun) return `did not finish within ${values.timeout} s`
+  return codeOf(error) === 'ERR_WORKER_OUT_OF_MEMORY'
+    ? `needed more than ${threadMegabytes} MB of memory`
+    : undefined
+}

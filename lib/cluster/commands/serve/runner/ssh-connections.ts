@@ -1,0 +1,136 @@
+/** A login costs both hosts more than the question after it. So serve keeps its connections, with the multiplexing of OpenSSH (ADR 0021). */
+import { hash } from 'node:crypto'
+import { mkdirSync, readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { type CommandOutcome, explainSystemError, locateProgram, runCommand } from '@lvs/checks/probe'
+import type { Deadline } from '@lvs/plugin'
+import { Switch, startDeadline } from '@lvs/plugin/runner'
+import type { Log } from '../log.ts'
+import { SshSession } from './ssh-session.ts'
+
+interface Connection {
+  /** sshd may allow only one session, and would log each further one as an error. */
+  isBusy: boolean
+  readonly expiry: NodeJS.Timeout
+  /** False if the configuration of ssh rules it out. */
+  mayKeep?: boolean
+  session?: SshSession
+}
+
+/** sshd only checks a key at the login. */
+const lifeMs: number = 15 * 60_000
+/** Each is a process of about 1 MB. */
+const mostConnections: number = 256
+const closingSeconds: number = 3
+const socketFailure: RegExp = /^(?:unix_listener:|muxserver_listen:|ControlPath too long)/m
+const settings: readonly string[] = [
+  'ControlMaster=auto',
+  // Longer than the usual intervals of checks. It also ends the connections of a serve that was killed.
+  'ControlPersist=360',
+  // The connection to a dead host ends within four seconds, as a login would.
+  'ServerAliveInterval=2',
+  'ServerAliveCountMax=1',
+]
+
+export class SshConnections {
+  readonly #log: Log
+  readonly #lifeMs: number
+  /** By the name of the socket. */
+  readonly #kept = new Map<string, Connection>()
+  #folder: string = ''
+  #isOpen: boolean = false
+
+  constructor(log: Log, life: number = lifeMs) {
+    this.#log = log
+    this.#lifeMs = life
+  }
+
+  get count(): number {
+    return [...this.#kept.values()].filter(each => each.mayKeep).length
+  }
+
+  /**
+   * Until then, each call logs in.
+   * @param folder for the sockets. It may contain those of a serve that was killed
+   */
+  async open(folder: string): Promise<void> {
+    this.#folder = folder
+    mkdirSync(folder, { recursive: true, mode: 0o700 })
+    await Promise.all(readdirSync(folder).map(name => this.#end(name)))
+    this.#isOpen = true
+  }
+
+  async close(): Promise<void> {
+    this.#isOpen = false
+    await Promise.all([...this.#kept.keys()].map(name => this.#end(name)))
+  }
+
+  /** Runs ssh. Calls with the same words before the last one share a connection. */
+  async run(argv: readonly string[], mayStay: boolean, deadline: Deadline): Promise<CommandOutcome> {
+    const name: string = hash('sha256', argv.slice(0, -1).join('\0')).slice(0, 16)
+    const connection: Connection | undefined = this.#kept.get(name) ?? this.#add(name)
+    if (connection === undefined || connection.isBusy) return runCommand('ssh', argv, deadline)
+    connection.isBusy = true
+    connection.mayKeep ??= await mayKeep(argv, deadline)
+    // It stays busy until it expires.
+    if (!connection.mayKeep) return runCommand('ssh', argv, deadline)
+    const options: string[] = [...this.#locate(name), ...settings.flatMap(each => ['-o', each])]
+    const words: string[] = [...options, ...argv]
+    const run: CommandOutcome = await (mayStay
+      ? runInSession(connection, words, deadline)
+      : runCommand('ssh', words, deadline))
+    connection.isBusy = false
+    const hasFailed: boolean = !run.ok || run.value.exitCode === 255
+    // A connection may hang although its host answers. Its time may also have ended during its login.
+    if (hasFailed || this.#kept.get(name) !== connection) void this.#end(name)
+    if (!hasFailed || !run.ok || !socketFailure.test(run.value.stderr)) return run
+    this.#log.event(`ssh cannot use a socket in ${this.#folder}: each check logs in`)
+    void this.close()
+    return runCommand('ssh', argv, deadline)
+  }
+
+  #add(name: string): Connection | undefined {
+    if (!this.#isOpen || this.#kept.size >= mostConnections) return undefined
+    const expiry: NodeJS.Timeout = setTimeout(() => this.#end(name), this.#lifeMs).unref()
+    return this.#kept.getOrInsert(name, { isBusy: false, expiry })
+  }
+
+  /** ssh finishes the running call first. */
+  async #end(name: string): Promise<void> {
+    const { expiry, session } = this.#kept.get(name) ?? {}
+    clearTimeout(expiry)
+    session?.end()
+    this.#kept.delete(name)
+    using deadline = startDeadline(closingSeconds, new Switch())
+    await runCommand('ssh', ['-F', '/dev/null', ...this.#locate(name), '-O', 'stop', 'any'], deadline)
+  }
+
+  #locate(name: string): string[] {
+    return ['-S', join(this.#folder, name).replaceAll('%', '%%')]
+  }
+}
+
+/** A kept connection would hide the messages of a proxy. And a login may only work on the administrator's own shared connection. */
+async function mayKeep(argv: readonly string[], deadline: Deadline): Promise<boolean> {
+  const run: CommandOutcome = await runCommand('ssh', ['-G', ...argv], deadline)
+  return (
+    run.ok && run.value.exitCode === 0 && !/^(?:controlpath|proxycommand|proxyjump) /m.test(run.value.stdout)
+  )
+}
+
+async function runInSession(
+  connection: Connection,
+  argv: readonly string[],
+  deadline: Deadline,
+): Promise<CommandOutcome> {
+  if (connection.session?.hasEnded !== false) {
+    const program = locateProgram('ssh')
+    if (!program.ok) return program
+    try {
+      connection.session = new SshSession(program.value, argv)
+    } catch (error) {
+      return explainSystemError('cannot run ssh', error)
+    }
+  }
+  return connection.session.ask(argv.at(-1) ?? '', deadline)
+}

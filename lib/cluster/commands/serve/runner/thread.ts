@@ -1,0 +1,54 @@
+import { parentPort } from 'node:worker_threads'
+import { type CommandOutcome, collectInThread, type PingRequest, type Probes } from '@lvs/checks/probe'
+import { world } from '@lvs/checks/runtime'
+import type { Signal } from '@lvs/plugin'
+import { type Result, run } from '@lvs/plugin/runner'
+import type { Loaders } from '#agent/run-check.ts'
+import { openChannel } from './channel.ts'
+import { type Limit, toDeadline, toLimit } from './limit.ts'
+import { type Variables, withVariables } from './order.ts'
+import type { SshConnections } from './ssh-connections.ts'
+import { rememberFiles } from './unchanged-files.ts'
+
+/** The main thread is responsible for all programs. Those of a thread that was ended would remain as zombies. */
+export type MainOffer = {
+  command(signal: Signal, program: string, argv: readonly string[], limit: Limit): Promise<CommandOutcome>
+  keptSsh(signal: Signal, argv: readonly string[], mayStay: boolean, limit: Limit): Promise<CommandOutcome>
+  ping(signal: Signal, request: PingRequest, limit: Limit): ReturnType<Probes['ping']>
+}
+
+export function makeMainOffer(connections: SshConnections): MainOffer {
+  return {
+    command: (signal, program, argv, limit) => world.command(program, argv, toDeadline(limit, signal)),
+    keptSsh: (signal, argv, mayStay, limit) => connections.run(argv, mayStay, toDeadline(limit, signal)),
+    ping: (signal, request, limit) => world.ping(request, toDeadline(limit, signal)),
+  }
+}
+
+export type ThreadOffer = {
+  check(signal: Signal, name: string, words: readonly string[], variables: Variables): Promise<Result>
+  match(signal: Signal, ...asked: Parameters<Probes['match']>): ReturnType<Probes['match']>
+}
+
+/** The life of a thread: it runs what the main thread asks for. */
+export function serveThread(registry: Loaders): void {
+  if (parentPort === null) throw new Error('only a thread may call this')
+  collectInThread()
+  const offer: ThreadOffer = {
+    check: async (signal, name, words, variables) => {
+      const check = await registry[name]?.()
+      if (check === undefined) throw new Error(`unknown check ${name}`)
+      return run(check, words, signal, { probes: withVariables(probes, variables), colour: false })
+    },
+    match: (_, ...asked) => world.match(...asked),
+  }
+  const main = openChannel<MainOffer>(parentPort, offer)
+  const probes = rememberFiles({
+    ...world,
+    command: (program, argv, deadline) =>
+      main.call('command', deadline.signal, program, argv, toLimit(deadline)),
+    runKeptSsh: (argv, mayStay, deadline) =>
+      main.call('keptSsh', deadline.signal, argv, mayStay, toLimit(deadline)),
+    ping: (request, deadline) => main.call('ping', deadline.signal, request, toLimit(deadline)),
+  })
+}

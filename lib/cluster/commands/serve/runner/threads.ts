@@ -1,0 +1,90 @@
+import type { Worker, WorkerOptions } from 'node:worker_threads'
+import { Turns } from '@lvs/checks/probe'
+import { type Channel, openChannel } from './channel.ts'
+import type { MainOffer, ThreadOffer } from './thread.ts'
+
+/** Starts a thread that calls serveThread(). */
+export type StartThread = (options: WorkerOptions) => Worker
+
+interface Thread {
+  readonly worker: Worker
+  readonly channel: Channel<ThreadOffer>
+  idleTimer?: NodeJS.Timeout
+}
+
+/** Enough for the largest keepalived.conf that the checks accept. */
+export const threadMegabytes = 640
+/** Longer than the usual interval of checks, because a thread remembers the files that it has read. */
+const idleMs = 360_000
+/**
+ * The other threads end sooner. Otherwise each rare burst of checks would add to the memory for good.
+ * But two checks often overlap in each minute, and the start of a thread costs more than both.
+ */
+const spareMs = 75_000
+
+export class Overrun extends Error {}
+
+/** Threads that do one thing at a time, so that ending one costs nothing else. They start when they are needed. */
+export class Threads {
+  readonly turns: Turns
+  readonly #start: StartThread
+  readonly #offer: MainOffer
+  readonly #idle = new Set<Thread>()
+
+  constructor(most: number, start: StartThread, offer: MainOffer) {
+    this.turns = new Turns(most)
+    this.#start = start
+    this.#offer = offer
+  }
+
+  get started(): number {
+    return this.turns.running + this.#idle.size
+  }
+
+  /**
+   * Take one of `turns` first. This gives it back.
+   * @throws Overrun if the work takes longer than `ms`, or the error with which the thread has died
+   */
+  async use<T>(ms: number, work: (channel: Channel<ThreadOffer>) => Promise<T>): Promise<T> {
+    let thread: Thread | undefined
+    const timer = setTimeout(() => thread?.channel.close(new Overrun()), ms)
+    try {
+      thread = [...this.#idle].at(-1) ?? this.#add()
+      this.#idle.delete(thread)
+      clearTimeout(thread.idleTimer)
+      const result = await work(thread.channel)
+      this.#rest(thread)
+      this.turns.giveBack()
+      return result
+    } catch (error) {
+      // A hanging file system can hold a thread for ever. It keeps its turn then, so such threads do not pile up.
+      void Promise.resolve(thread?.worker.terminate()).finally(() => this.turns.giveBack())
+      throw error
+    } finally {
+      clearTimeout(timer)
+    }
+  }
+
+  #add(): Thread {
+    const worker = this.#start({
+      resourceLimits: { maxOldGenerationSizeMb: threadMegabytes, maxYoungGenerationSizeMb: 6 },
+    })
+    const thread: Thread = { worker, channel: openChannel(worker, this.#offer) }
+    const end = (error: unknown) => {
+      this.#idle.delete(thread)
+      thread.channel.close(error)
+    }
+    worker.on('error', end).once('exit', () => end(new Error('its thread has ended')))
+    worker.unref()
+    return thread
+  }
+
+  #rest(thread: Thread, ms = spareMs): void {
+    this.#idle.add(thread)
+    thread.idleTimer = setTimeout(() => {
+      if (ms === spareMs && this.started === 1) return this.#rest(thread, idleMs)
+      this.#idle.delete(thread)
+      void thread.worker.terminate()
+    }, ms).unref()
+  }
+}

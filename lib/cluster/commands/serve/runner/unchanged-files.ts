@@ -1,0 +1,73 @@
+import type { ConfigFiles } from '@lvs/checks/parsers'
+import { type Outcome, type Probes, Stamps, sharedRoutes, success } from '@lvs/checks/probe'
+
+interface Kept<T> {
+  readonly value: T
+  readonly bytes: number
+  isCurrent(): boolean
+}
+
+/** Bytes of the files that stay in memory. The model of a configuration needs about 30 times more. */
+const keptBytes = 2_000_000
+
+/** Probes that read a file again only if it has changed. They also keep what keepalived.conf contains. */
+export function rememberFiles(probes: Probes): Probes {
+  const files = new Memory<Buffer>()
+  const configs = new Memory<ConfigFiles>()
+  return {
+    ...probes,
+    readFile: (path, limit, piece) => {
+      if (sharedRoutes.files.includes(path)) {
+        return files.recall(`${limit} ${path}`, async () => {
+          const until = performance.now() + sharedRoutes.ms
+          const read = await probes.readFile(path, limit, piece)
+          if (!read.ok) return read
+          const isCurrent = (): boolean => performance.now() < until
+          return success({ value: read.value, bytes: read.value.length, isCurrent })
+        })
+      }
+      // The files of the kernel change without a trace.
+      if (/^\/(?:proc|sys)\//.test(path)) return probes.readFile(path, limit, piece)
+      return files.recall(`${limit} ${path}`, async () => {
+        const stamps = new Stamps()
+        const about = stamps.stat(path)
+        const read = await probes.readFile(path, limit, piece)
+        if (!read.ok) return read
+        const bytes = read.value.length
+        const isOrdinary = !(about instanceof Error) && about.size === bytes && stamps.areOld
+        return success({ value: read.value, bytes, isCurrent: () => isOrdinary && stamps.areUnchanged() })
+      })
+    },
+    configFiles: (path, configId, deadline, reader, owner) =>
+      configs.recall(JSON.stringify([path, configId, reader, owner]), async () => {
+        const { watchConfigFiles } = await import('@lvs/checks/lazy/config-files')
+        const { readConfigOf } = await import('@lvs/checks/lazy/config-parser')
+        const { outcome, isCurrent } = watchConfigFiles(path, configId, deadline, reader, owner)
+        if (!outcome.ok) return outcome
+        const { main, includes } = outcome.value.sources
+        const bytes = [main, ...includes.values()].flat().reduce((sum, { text }) => sum + text.length, 0)
+        return success({ value: { ...outcome.value, read: readConfigOf(outcome.value) }, bytes, isCurrent })
+      }),
+  }
+}
+
+/** Keeps the newest value, and as many older ones as fit. */
+class Memory<T> {
+  readonly #kept = new Map<string, Kept<T>>()
+
+  async recall(key: string, read: () => Promise<Outcome<Kept<T>>>): Promise<Outcome<T>> {
+    const known = this.#kept.get(key)
+    if (known?.isCurrent()) return success(known.value)
+    this.#kept.delete(key)
+    const found = await read()
+    if (!found.ok) return found
+    let room = keptBytes - found.value.bytes
+    for (const [older, { bytes }] of [...this.#kept].reverse()) {
+      // A short configuration may stand for a long one.
+      room -= Math.max(bytes, keptBytes / 32)
+      if (room < 0) this.#kept.delete(older)
+    }
+    this.#kept.set(key, found.value)
+    return success(found.value.value)
+  }
+}

@@ -1,0 +1,131 @@
+import { once } from 'node:events'
+import { existsSync, mkdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { isMainThread } from 'node:worker_threads'
+import { explainCommand, fix, look } from '@lvs/checks/core'
+import { collectByGrowth, delegateCommands, explainSystemError, statOf } from '@lvs/checks/probe'
+import { parseCommand, version } from '@lvs/checks/runtime'
+import { exitCodes, spell, state } from '@lvs/plugin'
+import { asksFor, defaultsOf, mayColour, type Result, renderText } from '@lvs/plugin/runner'
+import { codeOf, quote } from '@lvs/plugin/text'
+import type { Loaders } from '#agent/run-check.ts'
+import type { Finding } from '#rules/findings.ts'
+import { serveIcinga } from './icinga/icinga.ts'
+import { type Log, openLog } from './log.ts'
+import { inheritJobs, serveNagios } from './nagios/nagios.ts'
+import { endForgottenPause, resumeNagios } from './nagios/pause.ts'
+import { findQuerySocket } from './nagios/query-socket.ts'
+import { type ServeOptions, serveHelp, serveOptions } from './options.ts'
+import type { Front } from './receiver.ts'
+import { Launcher, launchPrograms } from './runner/launcher.ts'
+import { Runner } from './runner/runner.ts'
+import { serveThread } from './runner/thread.ts'
+import { ownWords, startThread } from './self.ts'
+import { askStatus, describeWork, offerStatus, reportToSystemd } from './status.ts'
+
+const ended: Result = { exitCode: exitCodes.OK, stdout: '' }
+
+/**
+ * `lvs-checks serve`. It also calls itself: with `--thread` in each thread, with `--launcher` to start programs,
+ * and with `--heir` and `--resume` after its death.
+ */
+export async function runServe(
+  words: readonly string[],
+  signal: AbortSignal,
+  registry: Loaders,
+): Promise<Result> {
+  if (!isMainThread) {
+    // An error ends only this thread, and the main thread reports it.
+    process.removeAllListeners('uncaughtException')
+    serveThread(registry)
+    return new Promise(() => undefined)
+  }
+  if (words[0] === '--heir') {
+    await inheritJobs(words.slice(1), ...prepareProcess(defaultsOf(serveOptions), registry))
+    return ended
+  }
+  if (words[0] === '--launcher') return launchPrograms().then(() => ended)
+  if (words[0] === '--resume') return resume(words[1], words[2]).then(() => ended)
+  if (asksFor(serveOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: serveHelp() }
+  const parsed = parseCommand(serveOptions, words)
+  if (!parsed.ok) return present(state('UNKNOWN', parsed.problem))
+  const options = parsed.values
+  return options.status ? present(await askStatus(options.folder)) : serve(options, signal, registry)
+}
+
+/** After that, only the next serve ends a pause. */
+const guardMs: number = 120_000
+
+/** The guard of a pause knows the socket and the earlier settings of Nagios. ExecStopPost of the unit knows neither. */
+async function resume(path = findQuerySocket(), settings?: string): Promise<void> {
+  if (path === undefined) return
+  await (settings === undefined ? endForgottenPause(path, openLog()) : resumeNagios(path, settings, guardMs))
+}
+
+async function serve(options: ServeOptions, signal: AbortSignal, registry: Loaders): Promise<Result> {
+  if (signal.aborted) return ended
+  const stopped = once(signal, 'abort').then(() => 'stopping')
+  const [runner, log] = prepareProcess(options, registry)
+  delegateCommands(new Launcher([...ownWords, 'serve', '--launcher'], log).run)
+  const fronts: Front[] = []
+  const describe = () => describeWork(runner, fronts)
+  try {
+    // With `recursive`, Node would try for ever below /proc.
+    if (!existsSync(options.folder)) mkdirSync(options.folder)
+    await using _ = await offerStatus(options.folder, describe)
+    log.event(`lvs-checks serve ${version} has started`)
+    await runner.connections.open(join(options.folder, 'ssh'))
+    fronts.push(serveIcinga(options, runner, log), serveNagios(options.nagios, options.folder, runner, log))
+    reportToSystemd(() => spell(describe().text))
+    log.event(await Promise.race([stopped, waitForUpgrade()]))
+    await Promise.all(fronts.map(front => front.stop()))
+    await runner.connections.close()
+    log.event(`stopped: ${describe().text}`)
+    return ended
+  } catch (error) {
+    if (codeOf(error) === 'EADDRINUSE')
+      return present(
+        state('UNKNOWN', 'lvs-checks serve is already running', {
+          actions: [look('Run', 'lvs-checks serve --status')],
+        }),
+      )
+    const { text } = explainSystemError(`cannot use ${quote(options.folder)}`, error)
+    return present(
+      state('UNKNOWN', text, { actions: [fix('Create the folder for this user, or use another --folder')] }),
+    )
+  }
+}
+
+function prepareProcess(options: ServeOptions, registry: Loaders): [Runner, Log] {
+  // By default, two names that no name server answers would block the names of all other checks.
+  process.env.UV_THREADPOOL_SIZE = '128'
+  collectByGrowth()
+  const log = openLog()
+  // The check that has caused the error ends at its deadline.
+  process.removeAllListeners('uncaughtException')
+  process.on('uncaughtException', error => log.seldom(`internal error: ${error.stack ?? error}`))
+  const limits = { checks: options['max-checks'], threads: options['max-threads'] }
+  return [new Runner(registry, limits, startThread, log), log]
+}
+
+/** After an upgrade, this process would answer differently than the executable. systemd starts the new one. */
+async function waitForUpgrade(): Promise<string> {
+  const started: string | undefined = identifyProgram()
+  while (identifyProgram() === started) await sleep(5_000)
+  return `stopping, because ${process.execPath} was ${identifyProgram() === undefined ? 'removed' : 'replaced'}`
+}
+
+/** Not by its ctime, which also changes with a new label or a hard link. */
+function identifyProgram(): string | undefined {
+  const about = statOf(process.execPath)
+  return about instanceof Error ? undefined : `${about.dev} ${about.ino} ${about.mtimeMs}`
+}
+
+function present(finding: Finding): Result {
+  const style = { service: 'LVS SERVE', verbosity: 0, colour: mayColour() }
+  return {
+    exitCode: exitCodes[finding.state],
+    stdout: renderText(finding, { ...style, isWhole: true, explainCommand }),
+  }
+}

@@ -1,0 +1,85 @@
+/** The steps of `lvs-checks ssh-setup`, with the login of the administrator. */
+
+import { fix } from '@lvs/checks/core'
+import { quoteWord } from '@lvs/plugin/text'
+import { readSiteFile } from '#site/file/read-cluster.ts'
+import { setupUser } from '#site/file/ssh-login.ts'
+import { Refusal } from '#site/options/refusal.ts'
+import { setupSteps } from '../ssh/host-steps.ts'
+import { renderKeySteps } from '../ssh/own-keys.ts'
+import { locateHostList } from '../ssh/plan-undo.ts'
+import { renderSettings, type Target } from '../ssh/script.ts'
+import { askCluster } from '../ssh/setup.ts'
+import { undoSteps } from '../ssh/undo-steps.ts'
+import type { NamedDirector } from './directors.ts'
+import { Keys } from './keys.ts'
+import { askWithSite } from './real-servers.ts'
+import type { Machine } from './root-shell.ts'
+import type { Session } from './session.ts'
+import { matchDirectors, type SiteFile } from './site.ts'
+
+/** A host that needs the agent. Only a director has a machine already. */
+export interface Needed extends Target {
+  readonly machine: Machine | undefined
+}
+
+export interface AgentSettings {
+  readonly site: SiteFile
+  /** The user of the monitoring system. */
+  readonly owner: string
+  readonly opensDoor: boolean
+}
+
+/** @throws Refusal */
+export async function findNeeded(
+  session: Session,
+  file: SiteFile,
+  directors: readonly NamedDirector[],
+): Promise<Needed[]> {
+  const site = await readSiteFile(file.path, session.program.probes)
+  const { targets, isIncomplete } = await askWithSite(
+    session,
+    { ...file, site },
+    directors,
+    ({ probes, deadline }) => askCluster(file.path, undefined, { ...session.program, probes }, deadline),
+  )
+  if (isIncomplete)
+    throw new Refusal('no director describes itself', [
+      fix('Try it on a director', 'sudo lvs-checks check_lvs_cluster --agent --describe'),
+    ])
+  const matched = matchDirectors(site, directors)
+  return targets.map(each => ({
+    ...each,
+    machine: each.isDirector ? matched.get(each.address)?.machine : undefined,
+  }))
+}
+
+/** Makes the keys, and lists the host for the undo. Returns the line that sets `shared`. */
+export function prepareKey(
+  session: Session,
+  address: string,
+  { site, owner }: AgentSettings,
+): Promise<string> {
+  return new Keys(session, owner).run(
+    `${renderKeySteps(locateHostList(site.path), [address])}\nprint_shared "$list"`,
+  )
+}
+
+/** @throws Refusal */
+export async function setUpAgent(
+  session: Session,
+  machine: Machine,
+  target: Target,
+  settings: AgentSettings,
+): Promise<void> {
+  const shared: string = await prepareKey(session, target.address, settings)
+  const steps = `${shared} ${renderSettings(target, settings.opensDoor)}\n${setupSteps}`
+  await new Keys(session, settings.owner).give(machine, target, steps)
+}
+
+/** @param keys the public keys to remove, one a line */
+export async function undoAgent(session: Session, machine: Machine, keys: string): Promise<void> {
+  const script = `user=${setupUser} ours=${quoteWord(keys)}\n${undoSteps}`
+  const { stderr } = await session.runScript(machine, script)
+  session.report(...(stderr.match(/^(?:.* stays?, because .*|This host has nothing .*)$/gm) ?? []))
+}

@@ -1,0 +1,142 @@
+import { fix } from '@lvs/checks/core'
+import { locateProgram } from '@lvs/checks/probe'
+import { parseCommand } from '@lvs/checks/runtime'
+import { exitCodes, spellAction } from '@lvs/plugin'
+import { asksFor, type Result } from '@lvs/plugin/runner'
+import { count } from '@lvs/plugin/text'
+import { Refusal } from '#site/options/refusal.ts'
+import { nameWork } from '../ssh/setup.ts'
+import { readDirectors } from './directors.ts'
+import { thisMachine } from './machines.ts'
+import { renderCallAs } from './monitoring.ts'
+import { type SetupOptions, setupHelp, setupOptions } from './options.ts'
+import { type Plan, planSetup } from './plan.ts'
+import { prove } from './proof/prove.ts'
+import { planNewKey } from './replace-key.ts'
+import { type Program, Session, type Step } from './session.ts'
+import { findSiteFile, refuseOtherDirectors, type SiteFile } from './site.ts'
+import { openTerminal, type Terminal } from './terminal.ts'
+import { planSetupUndo } from './undo.ts'
+
+type ExitCode = Result['exitCode']
+
+/** `lvs-checks setup HOST …`: from the package on the monitoring host to a monitored cluster. It prints while it works. */
+export async function runSetup(
+  words: readonly string[],
+  signal: AbortSignal,
+  program: Program,
+): Promise<Result> {
+  if (words.length === 0 || asksFor(setupOptions, words, 'help'))
+    return { exitCode: exitCodes.UNKNOWN, stdout: setupHelp() }
+  if (words[0] === '--prove' && words[1]?.startsWith('{'))
+    return {
+      exitCode: exitCodes.OK,
+      stdout: JSON.stringify(await prove(JSON.parse(words[1]), program.probes, signal)),
+    }
+  const terminal: Terminal = openTerminal()
+  try {
+    const parsed = parseCommand(setupOptions, words, 'director')
+    if (!parsed.ok) throw new Refusal(parsed.problem)
+    const ssh = locateProgram('ssh')
+    if (!ssh.ok) throw new Refusal(ssh.text, [fix('Install the client of OpenSSH')])
+    using session = new Session(terminal, program, signal)
+    return { exitCode: await converse(session, parsed.values), stdout: '' }
+  } catch (error) {
+    printFailure(terminal, error)
+    return { exitCode: exitCodes.UNKNOWN, stdout: '' }
+  }
+}
+
+/** @throws Refusal before the first change */
+async function converse(session: Session, options: SetupOptions): Promise<ExitCode> {
+  const { terminal } = session
+  const work: string = nameWork(options)
+  const directors = await readDirectors(session, options.director)
+  const site: SiteFile = await findSiteFile(options.cluster, directors, session.program.probes)
+  refuseOtherDirectors(site, directors)
+  const plan: Plan = await choosePlanner(options)(session, options, site, directors)
+  terminal.print(`The plan to ${plan.title}:`)
+  for (const [at, { title, details = [] }] of plan.steps.entries()) {
+    terminal.print(`${`${at + 1}.`.padStart(4)} ${title}`)
+    for (const line of details) terminal.print(`     ${line}`)
+  }
+  if (site.site !== undefined && !options.undo)
+    terminal.print(`Your settings in ${site.path} stay as they are.`)
+  if (options['dry-run']) return exitCodes.OK
+  if (!options.yes) await confirm(terminal)
+  await plan.begin()
+  terminal.print('')
+  const { failures, done } = await runSteps(session, plan)
+  terminal.print('')
+  if (failures.length > 0) {
+    for (const line of session.notes) terminal.print(`Note: ${line}`)
+    for (const each of failures) printFailure(terminal, each)
+    for (const step of plan.steps) if (step.left && !done.has(step)) terminal.print(`Left: ${step.left}`)
+    terminal.print(
+      `The ${work} is incomplete: ${count(failures.length, 'step has', 'steps have')} failed. Run this command again, and it continues.`,
+    )
+    return exitCodes.UNKNOWN
+  }
+  terminal.print(
+    session.hasChanged
+      ? `The ${work} is complete.`
+      : `The ${work} was complete already, so nothing has changed.`,
+  )
+  for (const line of [...session.notes, ...(await plan.listAdvice())]) terminal.print(`Note: ${line}`)
+  return plan.statusUser === undefined ? exitCodes.OK : showStatus(session, site, plan.statusUser)
+}
+
+function choosePlanner(options: SetupOptions): typeof planSetup {
+  if (options.undo) return planSetupUndo
+  return options['replace-key'] ? planNewKey : planSetup
+}
+
+async function confirm(terminal: Terminal): Promise<void> {
+  const answer: string | undefined = await terminal.ask('Continue? [y/N]')
+  if (/^y(?:es)?$/i.test(answer?.trim() ?? '')) return
+  throw new Refusal(
+    'nothing has changed, because you have not agreed',
+    answer === undefined ? [fix('Without a terminal, use --yes')] : undefined,
+  )
+}
+
+/** Returns the errors of the steps that have failed, and the steps that have succeeded. */
+async function runSteps(
+  session: Session,
+  { steps }: Plan,
+): Promise<{ failures: unknown[]; done: Set<Step> }> {
+  const failures: unknown[] = []
+  const done = new Set<Step>()
+  for (const [at, step] of steps.entries()) {
+    if (step.needs?.some(each => !done.has(each))) continue
+    session.terminal.print(`${`[${at + 1}/${steps.length}]`.padEnd(5)} ${step.title}`)
+    try {
+      await step.run()
+      done.add(step)
+    } catch (error) {
+      session.report('This step has failed.')
+      failures.push(error)
+      if (!step.mayFail || session.signal.aborted) break
+    }
+  }
+  return { failures, done }
+}
+
+/** It runs as the user of the monitoring system, so it shows what that will see. */
+async function showStatus(session: Session, { path }: SiteFile, user: string): Promise<ExitCode> {
+  session.terminal.print('')
+  session.terminal.print('$ sudo lvs-checks status')
+  const line = `PATH=$PATH:/usr/sbin:/sbin; exec ${renderCallAs(user, 'status', '--site', path)}`
+  const { exitCode, stdout, stderr } = await session.runAsRoot(thisMachine, { line })
+  for (const each of `${stdout}${stderr}`.trimEnd().split('\n')) session.terminal.print(each)
+  return Object.values(exitCodes).find(each => each === exitCode) ?? exitCodes.UNKNOWN
+}
+
+/** A RangeError is a text that a file cannot contain. Any other error is a mistake in this program. */
+function printFailure(terminal: Terminal, error: unknown): void {
+  if (!(error instanceof Refusal || error instanceof RangeError)) throw error
+  const { details = [], hint = [] } = error instanceof Refusal ? error : {}
+  terminal.print(`LVS SETUP UNKNOWN - ${error.message}`)
+  for (const line of details) terminal.print(`  ${line}`)
+  for (const action of hint) terminal.print(spellAction(action))
+}

@@ -1,0 +1,61 @@
+import { fix, formatEndpoint, parseTypedHost } from '@lvs/checks/core'
+import { resolve } from '@lvs/checks/probe'
+import { withinSeconds } from '@lvs/plugin'
+import { hidePassword, quote } from '@lvs/plugin/text'
+import { Refusal } from '#site/options/refusal.ts'
+import { readSshConfig } from '../init/ssh-config.ts'
+import type { Login } from './machines.ts'
+import type { Machine } from './root-shell.ts'
+import type { Session } from './session.ts'
+
+/** A director on the command line. The setup never logs in to another one. */
+export interface NamedDirector {
+  /** As `init` takes it. It needs no user, because the setup logs in itself. */
+  readonly word: string
+  readonly login: Login
+  readonly machine: Machine
+  /** The names and addresses that a site file may have for it, in lower case. */
+  readonly aliases: readonly string[]
+}
+
+/** @throws Refusal */
+export function readDirectors(session: Session, words: readonly string[]): Promise<NamedDirector[]> {
+  const all: string[] = [...new Set(words.flatMap(word => word.split(',')).filter(word => word !== ''))]
+  if (all.length === 0) throw new Refusal('no director is given: lvs-checks setup lvs1 lvs2')
+  return session.ask(
+    () => undefined,
+    ({ probes, deadline }) =>
+      Promise.all(
+        all.map(async word => {
+          const login = /\.(?:deb|rpm|ya?ml)$/.test(word) ? undefined : parseTypedHost(word)
+          if (login === undefined)
+            throw new Refusal(`${quote(hidePassword(word))} is not a host`, [
+              fix('Write each director as HOST, USER@HOST or HOST:PORT. --package takes one file each time'),
+            ])
+          const target: string =
+            (await readSshConfig(login.host, probes, deadline)).get('hostname') ?? login.host
+          const found = await resolve(target, undefined, withinSeconds(5, deadline))
+          const aliases: string[] = [login.host, target, ...(found.ok ? found.value : [])]
+          return {
+            // A file in the current folder may have the name of the host.
+            word: `ssh://${formatEndpoint(login.host, login.port)}`,
+            login,
+            machine: session.connections.open(login),
+            aliases: aliases.map(each => each.toLowerCase()),
+          }
+        }),
+      ),
+  )
+}
+
+/** The director for the first of these names that fits one. A name on the command line comes before its address. */
+export function findDirector(
+  directors: readonly NamedDirector[],
+  ...names: readonly (string | undefined)[]
+): NamedDirector | undefined {
+  const lower: string[] = names.flatMap(name => name?.toLowerCase() ?? [])
+  return (
+    directors.find(({ aliases: [typed = ''] }) => lower.includes(typed)) ??
+    directors.find(({ aliases }) => aliases.some(alias => lower.includes(alias)))
+  )
+}

@@ -1,0 +1,141 @@
+import { existsSync } from 'node:fs'
+import { dirname, resolve } from 'node:path'
+import { type Action, fix, listSystems, look, orElse, systems } from '@lvs/checks/core'
+import { findFamily, findProgram } from '@lvs/checks/probe'
+import { quoteWord, quoteWords } from '@lvs/plugin/text'
+import type { Generated } from '#site/options/monitored.ts'
+import { Refusal } from '#site/options/refusal.ts'
+import { readVariable } from '../objects/publish/nagios-main.ts'
+import { readText } from '../objects/publish/survey.ts'
+import { usualIcingaMain } from '../objects/publish/verify-icinga2.ts'
+import { ownWords } from '../serve/self.ts'
+import { runAsAdmin, thisMachine } from './machines.ts'
+
+/** Nagios or Icinga 2 on this host. */
+export interface Monitoring {
+  readonly format: Generated['format']
+  readonly title: string
+  readonly unit: string
+  readonly user: string
+  /** Its main file. */
+  readonly main: string
+  /** For the objects. */
+  readonly folder: string
+  /** The command that verifies its whole configuration. */
+  readonly verify: string
+  /** The folders that contain the definitions of its hosts. */
+  readonly sources: readonly string[]
+  readonly isRunning: boolean
+  readonly startsAtBoot: boolean
+  readonly canUseServe: boolean
+}
+
+export const icingaData: string = '/var/lib/icinga2'
+/** It only exists while the setup waits for results. */
+export const icingaListener: string = `${dirname(usualIcingaMain)}/features-enabled/lvs-checks-setup.conf`
+
+/**
+ * Finds the monitoring system. If this host has both, the one that runs counts.
+ * @throws Refusal
+ */
+export async function findMonitoring(
+  format: string | undefined,
+  folder: string | undefined,
+): Promise<Monitoring> {
+  const found = (await Promise.all([findNagios(), findIcinga()])).flatMap(each =>
+    each !== undefined && each.format === (format ?? each.format) ? each : [],
+  )
+  const running: Monitoring[] = found.filter(({ isRunning }) => isRunning)
+  const [chosen, other] = running.length > 0 ? running : found
+  if (other !== undefined)
+    throw new Refusal('this host has both Nagios and Icinga 2', [
+      fix('Use --monitoring nagios or --monitoring icinga2'),
+    ])
+  if (chosen !== undefined) return { ...chosen, folder: resolve(folder ?? chosen.folder) }
+  const { installer, nagios } = systems[findFamily() ?? 'debian']
+  throw new Refusal(
+    `this host has ${format === undefined ? 'neither Nagios nor Icinga 2' : `no ${format}`}`,
+    [
+      fix(
+        'Install one of them first',
+        `sudo ${installer} install ${format === 'icinga2' ? format : nagios.program}`,
+      ),
+      orElse(fix('Set up another system by hand', 'lvs-checks docs setup')),
+    ],
+  )
+}
+
+/**
+ * The nagios.cfg of Red Hat includes no folder.
+ * @throws Refusal
+ */
+export function refuseUnreadFolder({ format, main, folder }: Monitoring): void {
+  const text: string = format === 'nagios' ? readText(main) : ''
+  if (text === '') return
+  const included = [...text.matchAll(/^\s*cfg_dir\s*=(.*)$/gm)].map(([, path = '']) =>
+    resolve(dirname(main), path.trim()),
+  )
+  if (included.some(each => `${folder}/`.startsWith(`${each}/`))) return
+  const include = `sudo mkdir -p ${quoteWord(folder)} && echo ${quoteWord(`cfg_dir=${folder}`)} | sudo tee -a ${main}`
+  throw new Refusal(`${main} does not include ${folder}`, [
+    fix('Let Nagios read this folder', include),
+    orElse(fix('Name another folder with -o')),
+  ])
+}
+
+async function findNagios(): Promise<Monitoring | undefined> {
+  const paths = listSystems()
+    .map(({ nagios }) => nagios)
+    .find(({ program, main }) => findProgram(program) && existsSync(dirname(main)))
+  if (paths === undefined) return undefined
+  const { program, main, unit, folder } = paths
+  const text: string = readText(main)
+  const cache: string | undefined = readVariable(text, 'object_cache_file')
+  return {
+    format: 'nagios',
+    title: 'Nagios',
+    unit,
+    main,
+    user: readVariable(text, 'nagios_user') ?? 'nagios',
+    folder,
+    verify: `${program} -v ${main}`,
+    sources: cache === undefined ? [] : [cache],
+    canUseServe: true,
+    ...(await askSystemd(unit)),
+  }
+}
+
+async function findIcinga(): Promise<Monitoring | undefined> {
+  if (findProgram('icinga2') === undefined || !existsSync(dirname(usualIcingaMain))) return undefined
+  const answer: string = await runAsAdmin(thisMachine, `stat -c 'user %U' ${icingaData}; icinga2 --version`)
+  const [, major = 0, minor = 0] = (/version: [rv]?(\d+)\.(\d+)/.exec(answer) ?? []).map(Number)
+  return {
+    format: 'icinga2',
+    title: 'Icinga 2',
+    unit: 'icinga2',
+    main: usualIcingaMain,
+    user: /^user (\S+)$/m.exec(answer)?.[1] ?? 'icinga',
+    folder: `${dirname(usualIcingaMain)}/conf.d`,
+    verify: 'icinga2 daemon -C',
+    sources: [dirname(usualIcingaMain), `${icingaData}/api`],
+    canUseServe: major > 2 || minor >= 14,
+    ...(await askSystemd('icinga2')),
+  }
+}
+
+async function askSystemd(unit: string): Promise<Pick<Monitoring, 'isRunning' | 'startsAtBoot'>> {
+  const answer: string = await runAsAdmin(
+    thisMachine,
+    `systemctl is-active ${unit}; systemctl is-enabled ${unit}`,
+  )
+  return { isRunning: /^(?:active|reloading)$/m.test(answer), startsAtBoot: !/^disabled$/m.test(answer) }
+}
+
+export function adviseLog(unit: string): Action {
+  return look('Read its log', `sudo journalctl -u ${unit} -n 30`)
+}
+
+/** A line of the shell with which root runs this program as the user of the monitoring system. */
+export function renderCallAs(user: string, ...words: readonly string[]): string {
+  return quoteWords(['runuser', '-u', user, '--', ...ownWords, ...words])
+}

@@ -1,0 +1,123 @@
+/** The steps that concern Nagios or Icinga 2. */
+
+import { fix, type Hint } from '@lvs/checks/core'
+import { quoteWord, quoteWords } from '@lvs/plugin/text'
+import { Refusal } from '#site/options/refusal.ts'
+import { formats } from '../objects/files.ts'
+import { adviseLog, icingaListener, type Monitoring } from './monitoring.ts'
+import { locateRecords, type Start } from './record.ts'
+import type { Session, Step } from './session.ts'
+import type { SiteFile } from './site.ts'
+
+export function planObjects(session: Session, monitoring: Monitoring, { cluster, path }: SiteFile): Step {
+  const { format, title, folder, unit, isRunning } = monitoring
+  const stamp: string = locateRecords(cluster).reload
+  const files: string[] = [cluster, 'commands'].map(name => locateFile(monitoring, name))
+  return {
+    title: `Write the objects to ${folder}. If they are new and valid, ${isRunning ? 'reload' : 'start'} ${title}`,
+    details: [`The files are ${files.join(' and ')}.`],
+    async run() {
+      await session.runCommand(['objects', format, '--site', path, '-o', folder, '--verify'])
+      // An earlier run may have ended between the files and the reload.
+      await session.runHere(
+        `if [ ! -e ${stamp} ] || [ -n "$(find ${quoteWords(files)} -newer ${stamp})" ]; then
+  ${renderVerification(monitoring)}
+  run systemctl reload-or-restart ${unit}
+  touch ${stamp}
+fi
+systemctl -q is-active ${unit} || run systemctl start ${unit}`,
+        adviseReload(monitoring),
+      )
+    },
+  }
+}
+
+/**
+ * The objects stay if the monitoring system rejects its configuration without them. The reload is a step of its own,
+ * because it also reports a configuration that was invalid before.
+ * @param monitoring undefined if somebody has removed it
+ */
+export function planObjectsUndo(
+  session: Session,
+  start: Start,
+  monitoring: Monitoring | undefined,
+  cluster: string,
+): Step[] {
+  const { format, folder } = start
+  let isRemoved: boolean = false
+  const removal: Step = {
+    title: `Remove the objects from ${folder}`,
+    mayFail: true,
+    left: `the objects in ${locateFile(start, cluster)}. Their checks send alarms for each host without an agent.`,
+    async run() {
+      await session.runHere(`[ ! -e ${icingaListener} ] || run rm ${icingaListener}`)
+      if ((await session.runHere(`ls -d ${quoteWord(folder)} 2>/dev/null || true`)) !== '')
+        await session.runCommand(['objects', format, '--remove', '--cluster', cluster, '-o', folder])
+      isRemoved = true
+    },
+  }
+  if (monitoring === undefined) return [removal]
+  const { title, unit, verify, isRunning } = monitoring
+  const reload: Step = {
+    title: `Verify the configuration of ${title}${isRunning ? ', and reload it if the objects are removed' : ''}`,
+    mayFail: true,
+    left: `the old configuration in the running ${title}`,
+    async run() {
+      const isValid: boolean = (await session.runHere(`${verify} >/dev/null 2>&1 || echo invalid`)) === ''
+      if (isValid && isRunning && isRemoved)
+        await session.runHere(`run systemctl reload ${unit}`, adviseReload(monitoring))
+      if (isValid) return
+      const effect: string =
+        isRunning && format === 'nagios' ? 'stops at its next reload' : 'cannot start again'
+      const problem = `the configuration of ${title} is invalid, so it ${effect}`
+      if (isRunning) throw new Refusal(problem, [fix('Correct the errors that this shows', `sudo ${verify}`)])
+      session.notes.push(`${problem}. See: sudo ${verify}`)
+    },
+  }
+  return [removal, reload]
+}
+
+function locateFile({ format, folder }: Pick<Monitoring, 'format' | 'folder'>, name: string): string {
+  return `${folder}/lvs-${name}${formats[format].extension}`
+}
+
+/**
+ * Only root may look into the folders of Icinga 2.
+ * @throws Refusal if the folder is missing
+ */
+export async function hasObjects(
+  session: Session,
+  monitoring: Monitoring,
+  cluster: string,
+): Promise<boolean> {
+  const script = `step=${quoteWord(`find the folder ${monitoring.folder}`)}; [ -d ${quoteWord(monitoring.folder)} ]
+ls ${quoteWord(locateFile(monitoring, cluster))} 2>/dev/null || true`
+  return (await session.runHere(script, [fix('Create it, or name another folder with -o')])) !== ''
+}
+
+/** Nagios ends if it reloads a broken configuration. Somebody else may have changed its files. */
+export function renderVerification({ verify }: Monitoring): string {
+  return `step=${quoteWord(verify)}; ${verify} >&2`
+}
+
+function adviseReload({ title, unit }: Monitoring): Hint {
+  return [fix(`Correct the configuration of ${title}`), adviseLog(unit)]
+}
+
+/** Those of these hosts that the configuration of the user defines already. Ours would be duplicates. */
+export async function findExistingHosts(
+  session: Session,
+  monitoring: Monitoring,
+  cluster: string,
+  names: readonly string[],
+): Promise<string[]> {
+  if (await hasObjects(session, monitoring, cluster)) return []
+  const sources: string = quoteWords(monitoring.sources)
+  // The cache of Nagios may still have our hosts from before an undo. Their aliases end with the name of the cluster.
+  const ofNagios = `sed -n '/^define host {/,/}/{ /host_name/h; /alias.* of ${cluster}$/{ s/.*//; h; }; /}/{ g; s/.*host_name[[:space:]]*//p; }; }' ${sources}`
+  const ofIcinga = `grep -rh --include='*.conf' '^[[:space:]]*object Host "' ${sources} | cut -d '"' -f 2
+! grep -rq --include='*.conf' '^[[:space:]]*object Host NodeName' ${sources} || icinga2 variable get NodeName`
+  const list: string = monitoring.format === 'nagios' ? ofNagios : ofIcinga
+  const defined: string[] = (await session.runHere(`{ ${list}\n} || true`)).split('\n')
+  return names.filter(name => defined.includes(name))
+}

@@ -1,0 +1,89 @@
+import { version } from '@lvs/checks/runtime'
+import { choice, file, flag, type Kind, many, single, text, type Values } from '@lvs/plugin'
+import { renderSections } from '@lvs/plugin/runner'
+import { clusterName, mailAddress } from '#site/file/site.ts'
+import { monitoringSystems } from '#site/options/monitored.ts'
+import { sshSetupOptions } from '../ssh/options.ts'
+
+function matching(pattern: RegExp, about: Omit<Kind<string>, 'parse'>): Kind<string> {
+  return { ...about, parse: value => (pattern.test(value) ? value : undefined) }
+}
+
+const name: Kind<string> = matching(clusterName, {
+  placeholder: 'NAME',
+  expected: 'a name of at most 40 letters, digits, _ and -',
+  example: 'shop',
+})
+const address: Kind<string> = matching(mailAddress, {
+  placeholder: 'ADDRESS',
+  expected: 'a mail address',
+  example: 'you@example.com',
+})
+
+export const setupOptions = {
+  director: many(text('HOST', 'lvs1'), {
+    help: 'A director as [USER@]HOST[:PORT], or by its name in your ~/.ssh/config. --director itself can be omitted.',
+    section: 'Cluster',
+  }),
+  cluster: single(name, {
+    help: 'Name of the cluster. Default: that of the site file with these directors, or lvs.',
+    section: 'Cluster',
+  }),
+  'real-servers': flag({
+    help: 'Also log in to the real servers of IPVS, and set up their agents. The plan lists each one.',
+    section: 'Cluster',
+  }),
+  package: many(file, {
+    help: 'Install this .deb or .rpm where the package is missing or older. Name one for each system and processor.',
+    section: 'Cluster',
+  }),
+  'no-door': flag({
+    help: sshSetupOptions['no-door'].help,
+    section: 'Cluster',
+  }),
+  mail: many(address, {
+    help: 'For a new site file: send the alarms to this address. Default: the group admins or icingaadmins.',
+    section: 'Monitoring system',
+  }),
+  monitoring: single(choice(...monitoringSystems), {
+    help: 'The monitoring system, if this host has both.',
+    section: 'Monitoring system',
+  }),
+  out: single(
+    { ...file, placeholder: 'DIR' },
+    {
+      short: 'o',
+      help: 'Write the objects to this folder. Default: its conf.d.',
+      section: 'Monitoring system',
+    },
+  ),
+  'no-serve': flag({ help: 'Do not switch lvs-checks serve on.', section: 'Monitoring system' }),
+  'dry-run': flag({ help: 'Show the plan, and change nothing.', section: 'Common' }),
+  yes: flag({ short: 'y', help: 'Do not ask before the changes.', section: 'Common' }),
+  'replace-key': { ...sshSetupOptions['replace-key'], section: 'Common' },
+  undo: flag({ help: 'Remove what the setup has made. Keep what another cluster needs.', section: 'Common' }),
+  help: flag({ short: 'h', help: 'Print this help.', section: 'Common' }),
+} as const
+
+export type SetupOptions = Values<typeof setupOptions>
+
+export function setupHelp(): string {
+  return `${[
+    `lvs-checks setup ${version} - Set up the monitoring of a cluster`,
+    '',
+    'Run it under your own name. It uses your ssh, and sudo on all hosts.',
+    '',
+    'Usage',
+    '  lvs-checks setup lvs1 lvs2 --cluster shop --mail you@example.com',
+    '      Show the plan, and ask. Then set up the agents, and Nagios or Icinga 2.',
+    '  lvs-checks setup lvs1 lvs2 --real-servers --package FILE',
+    '      Include the real servers of IPVS, and install this package where needed.',
+    '  lvs-checks setup lvs1 lvs2 --replace-key',
+    '      Replace the key. The checks keep working meanwhile.',
+    '  lvs-checks setup lvs1 lvs2 --undo',
+    '      Remove what the setup has made.',
+    ...renderSections(setupOptions, ''),
+    '',
+    'Every step: lvs-checks docs setup',
+  ].join('\n')}\n`
+}

@@ -1,0 +1,141 @@
+import { readFileSync } from 'node:fs'
+import { basename } from 'node:path'
+import { fix, systems } from '@lvs/checks/core'
+import { version } from '@lvs/checks/runtime'
+import { quoteWord } from '@lvs/plugin/text'
+import { setupUser } from '#site/file/ssh-login.ts'
+import { quotePath, Refusal, refuseAfter } from '#site/options/refusal.ts'
+import { hostStart } from '../ssh/host-start.ts'
+import { grantFunctions } from '../ssh/host-steps.ts'
+import { runAsAdmin } from './machines.ts'
+import type { Machine } from './root-shell.ts'
+import type { Session } from './session.ts'
+
+/** What a host shows without sudo. */
+export interface HostFacts {
+  /** That of our package. */
+  readonly version: string | undefined
+  readonly format: 'deb' | 'rpm'
+  /** As `uname -m` prints it. */
+  readonly processor: string
+  /** The text of /proc/net/ip_vs. */
+  readonly table: string
+}
+
+export interface PackageFile {
+  readonly path: string
+  readonly format: HostFacts['format']
+  readonly content: Buffer
+}
+
+/** The first bytes of each format. */
+const signatures = { deb: '!<arch>\ndebian-binary', rpm: '\xed\xab\xee\xdb' } as const
+/** The words for each processor in the names of packages. */
+const processors: Readonly<Record<string, RegExp>> = { x86_64: /amd64|x86_64/, aarch64: /arm64|aarch64/ }
+
+/** A host without a package mirror can still install the file itself. */
+const withoutMirror = {
+  deb: '--no-install-recommends',
+  rpm: "--setopt=install_weak_deps=False '--disablerepo=*'",
+} as const
+/** The words of dnf, rpm and dpkg about our file. grep reads this pattern too. */
+const unsigned: RegExp =
+  /lvs\.rpm is not (signed|installed|trusted)|nagios-plugins-lvs.* does not verify: .*signature|verification on package .*lvs\.deb failed/i
+
+/** A profile of the shell may print other lines. */
+const factsScript: string = `echo "fact version $(lvs-checks --version 2>/dev/null)"
+echo "fact processor $(uname -m)"
+command -v ${systems.debian.installer} >/dev/null && echo 'fact format deb'
+sed 's/^/fact table /' /proc/net/ip_vs 2>/dev/null`
+
+/** @throws Refusal if the login fails */
+export async function readFacts(machine: Machine): Promise<HostFacts> {
+  const output: string = await runAsAdmin(machine, factsScript)
+  const read = (name: string): string[] => output.match(new RegExp(`(?<=^fact ${name} ).*`, 'gm')) ?? []
+  return {
+    version: /^lvs-checks (\d+\.\d+\.\d+)/.exec(read('version').join())?.[1],
+    format: read('format').length > 0 ? 'deb' : 'rpm',
+    processor: read('processor').join(),
+    table: `${read('table').join('\n')}\n`,
+  }
+}
+
+/** @throws Refusal */
+export function readPackage(path: string): PackageFile {
+  let content: Buffer
+  try {
+    content = readFileSync(path)
+  } catch (error) {
+    throw new Refusal(refuseAfter('read', path, error).message)
+  }
+  const start: string = content.toString('latin1', 0, 32)
+  const format = (['deb', 'rpm'] as const).find(each => start.startsWith(signatures[each]))
+  if (format === undefined) throw new Refusal(`${quotePath(path)} is neither a .deb nor an .rpm`)
+  return { path, format, content }
+}
+
+/**
+ * The file to install on a host. undefined if it has this version or a newer one.
+ * @throws Refusal if no file fits
+ */
+export function choosePackage(
+  host: string,
+  facts: HostFacts,
+  files: readonly PackageFile[],
+): PackageFile | undefined {
+  if (facts.version !== undefined && facts.version.localeCompare(version, 'en', { numeric: true }) >= 0)
+    return undefined
+  const isForOther = (path: string): boolean =>
+    Object.entries(processors).some(([name, words]) => name !== facts.processor && words.test(basename(path)))
+  const file = files.find(({ path, format }) => format === facts.format && !isForOther(path))
+  if (file !== undefined) return file
+  const problem: string =
+    facts.version === undefined
+      ? 'lacks nagios-plugins-lvs'
+      : `has version ${facts.version}, expected ${version}`
+  throw new Refusal(`${host} ${problem}`, [
+    fix(`Name its .${facts.format} for ${facts.processor} with --package FILE`),
+  ])
+}
+
+/** The host notes the new packages, for the undo. */
+export async function installPackage(session: Session, machine: Machine, file: PackageFile): Promise<void> {
+  const copy = `folder=$(mktemp -d) && chmod 755 "$folder" && cat >"$folder/lvs.${file.format}" && echo "folder $folder"`
+  const copied = await session.runAsRoot(machine, { line: `umask 022; ${copy}`, input: file.content })
+  const [, folder] = /^folder (\/.+)$/m.exec(copied.stdout) ?? []
+  if (folder === undefined)
+    throw new Refusal(`cannot copy the package to ${machine.name}`, undefined, copied.stderr.split('\n', 3))
+  const { installer, file: own } = file.format === 'deb' ? systems.debian : systems.redhat
+  const script = `user=${setupUser} folder=${quoteWord(folder)}
+{
+${hostStart}
+${grantFunctions}
+  start_record
+  step=${quoteWord(`install ${basename(file.path)}`)}
+  install_file() { note_packages ${installer} ${own.install} "$@" "$folder/lvs.${file.format}"; }
+  if ! install_file; then
+    step="$step, without optional packages"
+    if grep -qiE ${quoteWord(unsigned.source)} $record/log || ! install_file ${withoutMirror[file.format]}; then
+      step=${quoteWord(`install ${basename(file.path)}`)}
+      cat $record/log >&2; rm -r "$folder"; exit 1
+    fi
+  fi
+  rm -r "$folder"
+} </dev/null`
+  await session
+    .runScript(machine, script, [fix('Correct that on this host, or install the package there yourself')])
+    .catch(error => {
+      throw (error instanceof Refusal && explainUnsigned(machine.name, file.path, error.details)) || error
+    })
+}
+
+/** @param lines the last ones of the installer */
+export function explainUnsigned(host: string, path: string, lines: readonly string[]): Refusal | undefined {
+  const reasons: string[] = lines.filter(line => unsigned.test(line))
+  if (reasons.length === 0) return undefined
+  return new Refusal(
+    `${host} refuses ${basename(path)}, because it is not signed with a key that this host trusts`,
+    [fix('Sign the package with your key, or install it from your own signed repository')],
+    reasons,
+  )
+}

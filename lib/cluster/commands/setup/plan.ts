@@ -1,0 +1,252 @@
+import { existsSync } from 'node:fs'
+import { basename } from 'node:path'
+import { fix, systems } from '@lvs/checks/core'
+import { findProgram } from '@lvs/checks/probe'
+import { joinWords, quoteWord, withVerb } from '@lvs/plugin/text'
+import { locateHostKeys } from '#site/file/ssh-login.ts'
+import { Refusal } from '#site/options/refusal.ts'
+import { listHostChanges, ownChanges } from '../ssh/changes.ts'
+import { type AgentSettings, findNeeded, type Needed, prepareKey, setUpAgent } from './agents.ts'
+import type { NamedDirector } from './directors.ts'
+import { Keys } from './keys.ts'
+import { findMonitoring, type Monitoring, refuseUnreadFolder } from './monitoring.ts'
+import { planSite } from './new-site.ts'
+import { hasObjects, planObjects } from './objects.ts'
+import type { SetupOptions } from './options.ts'
+import {
+  choosePackage,
+  type HostFacts,
+  installPackage,
+  type PackageFile,
+  readFacts,
+  readPackage,
+} from './package.ts'
+import type { Agent } from './proof/prove.ts'
+import { planProof } from './proof/step.ts'
+import { askForAddresses, type ListedServer, listServers, readAddresses } from './real-servers.ts'
+import { locateRecords, readStart, recordFolder, type Start, sharedRecords } from './record.ts'
+import type { Machine } from './root-shell.ts'
+import { planServe } from './serve.ts'
+import type { Session, Step } from './session.ts'
+import { matchDirectors, noteAgent, refuseOtherWays, type SiteFile } from './site.ts'
+
+export interface Plan {
+  readonly title: string
+  readonly steps: readonly Step[]
+  /** Asks for the passwords, before the first change. */
+  begin(): Promise<void>
+  /** The user as whom `status` runs at the end. */
+  readonly statusUser?: string
+  /** What the administrator still has to do. It is complete after the steps. */
+  listAdvice(): string[]
+}
+
+/**
+ * Logs in to the directors, but changes nothing.
+ * @throws Refusal
+ */
+export async function planSetup(
+  session: Session,
+  options: SetupOptions,
+  site: SiteFile,
+  directors: readonly NamedDirector[],
+): Promise<Plan> {
+  refuseOtherWays(site)
+  const files: PackageFile[] = options.package.map(readPackage)
+  const earlier: Start | undefined = readStart(site.cluster)
+  const monitoring: Monitoring = await chooseMonitoring(options, site, earlier)
+  const opensDoor: boolean = !options['no-door'] && earlier?.opensDoor !== false
+  const machines: Machine[] = directors.map(({ machine }) => machine)
+  const facts: HostFacts[] = []
+  const installs: Step[] = []
+  // ssh may ask for a passphrase or about a host key, so it logs in to one host after the other.
+  for (const machine of machines) {
+    const own: HostFacts = await readFacts(machine)
+    facts.push(own)
+    installs.push(...planInstall(session, machine, choosePackage(machine.name, own, files)))
+  }
+  const findAddresses = async (): Promise<string[]> =>
+    installs.length === 0 ? askForAddresses(session, site, directors) : readAddresses(facts, directors)
+  const servers = options['real-servers'] ? await listServers(session, await findAddresses(), directors) : []
+  const agents = new Agents(session, directors, {
+    site,
+    owner: monitoring.user,
+    opensDoor,
+  })
+  const serve: Step[] = options['no-serve'] ? [] : await planServe(session, monitoring)
+  return {
+    title: `set up the monitoring of ${site.cluster} in ${monitoring.title}`,
+    steps: [
+      ...installs,
+      ...(site.site === undefined
+        ? [await planSite(session, site, directors, monitoring, options.mail)]
+        : []),
+      ...directors.map(each => agents.planDirector(each)),
+      ...servers.map(each => agents.planServer(each, files)),
+      planObjects(session, monitoring, site),
+      ...serve,
+      planProof(session, monitoring, site, () => agents.listReady()),
+    ],
+    async begin() {
+      const hadObjects: boolean = await hasObjects(session, monitoring, site.cluster)
+      await session.becomeRoot(machines)
+      const addresses: string[] =
+        site.site === undefined ? [] : [...matchDirectors(site.site, directors).keys()]
+      const hadAgents: boolean = addresses.some(address => existsSync(locateHostKeys(address)))
+      const { format, folder } = monitoring
+      const start: Start = { hadObjects, hadAgents, ...earlier, format, folder, opensDoor }
+      const isSettled: boolean = options['no-serve'] || (serve.length === 0 && monitoring.canUseServe)
+      await session.runHere(`mkdir -p ${recordFolder}; rm -f ${locateRecords(site.cluster).undone}
+write ${locateRecords(site.cluster).start} ${quoteWord(JSON.stringify(start, Object.keys(start).sort()))} 2>/dev/null
+${isSettled ? `: >>${sharedRecords.serveSettled}` : ''}`)
+    },
+    statusUser: monitoring.user,
+    listAdvice: () => [
+      ...agents.aboutOldKey,
+      ...agents.adviseRest(servers, options),
+      ...adviseMonitoring(monitoring, site, options),
+    ],
+  }
+}
+
+/** A later run uses the system and the folder of the first one. Other ones would get a second copy of the objects. */
+async function chooseMonitoring(
+  { monitoring, out }: SetupOptions,
+  { cluster }: SiteFile,
+  earlier: Start | undefined,
+): Promise<Monitoring> {
+  const isLoaded: boolean = existsSync(locateRecords(cluster).reload)
+  const keepsFolder: boolean = (monitoring ?? earlier?.format) === earlier?.format
+  const found = await findMonitoring(
+    monitoring ?? earlier?.format,
+    out ?? (keepsFolder ? earlier?.folder : undefined),
+  )
+  if (isLoaded && earlier !== undefined && earlier.folder !== found.folder)
+    throw new Refusal(`the objects of ${cluster} are in ${earlier.folder}`, [
+      fix('To move them, use --undo first'),
+    ])
+  refuseUnreadFolder(found)
+  return found
+}
+
+function planInstall(session: Session, machine: Machine, file: PackageFile | undefined): Step[] {
+  if (file === undefined) return []
+  return [
+    {
+      title: `Install ${basename(file.path)} on ${machine.name}`,
+      details: [
+        `That includes the packages that it needs or recommends. On Debian, these may be libatomic1, ${systems.debian.packages.arping} and ndisc6.`,
+      ],
+      run: () => installPackage(session, machine, file),
+    },
+  ]
+}
+
+/** The steps for the agents. The first one asks the directors what each host needs. */
+class Agents {
+  /** Names the hosts that this run has left with an old key. */
+  aboutOldKey: string[] = []
+  readonly #visited = new Set<Needed>()
+  readonly #session: Session
+  readonly #directors: readonly NamedDirector[]
+  readonly #settings: AgentSettings
+  #needed: readonly Needed[] | undefined
+
+  constructor(session: Session, directors: readonly NamedDirector[], settings: AgentSettings) {
+    this.#session = session
+    this.#directors = directors
+    this.#settings = settings
+  }
+
+  planDirector(director: NamedDirector): Step {
+    const { machine } = director
+    const details: string[] = [
+      'Each host with an agent gets:',
+      ...listHostChanges(this.#settings.opensDoor),
+      ownChanges,
+      `It keeps a record for the undo in ${recordFolder}, and the history in /var/cache/lvs-checks.`,
+    ]
+    return {
+      title: `Set up the agent on ${machine.name}`,
+      details: director === this.#directors[0] ? details : [],
+      run: async () => {
+        const target = (await this.#list()).find(each => each.machine === machine)
+        if (target === undefined)
+          throw new Refusal(`${this.#settings.site.path} has another address for ${machine.name}`, [
+            fix('Give this director its name from the command line there'),
+          ])
+        await this.#setUp(machine, target)
+      },
+    }
+  }
+
+  planServer({ address, title, machine }: ListedServer, files: readonly PackageFile[]): Step {
+    const session: Session = this.#session
+    const install: string = files.length === 0 ? '' : ', install the package if needed,'
+    return {
+      title: `Log in to the real server ${title}${install} and set up its agent`,
+      mayFail: true,
+      run: async () => {
+        const target = (await this.#list()).find(each => each.address === address && !each.isDirector)
+        if (target === undefined)
+          return session.report('Skipped: the site file needs no agent at this address.')
+        const file: PackageFile | undefined = choosePackage(machine.name, await readFacts(machine), files)
+        await session.becomeRoot([machine])
+        await prepareKey(session, address, this.#settings)
+        if (file !== undefined) await installPackage(session, machine, file)
+        await this.#setUp(machine, target)
+        await noteAgent(session, this.#settings.site, target.name)
+      },
+    }
+  }
+
+  adviseRest(listed: readonly ListedServer[], options: SetupOptions): string[] {
+    const names: string[] = (this.#needed ?? [])
+      .filter(({ isDirector, address }) => !isDirector && !listed.some(each => each.address === address))
+      .flatMap(({ name, address }) => (existsSync(locateHostKeys(address)) ? [] : name))
+    if (names.length === 0) return []
+    const subject = `${withVerb(names, 'has', 'have')} no agent, so the checks cannot show why a server fails.`
+    return options['real-servers']
+      ? [`${subject} The plan could not list ${joinWords(names)} yet: run this command again.`]
+      : [`${subject} Run this command again with --real-servers.`]
+  }
+
+  /** The hosts that this run or an earlier one has set up. */
+  listReady(): Agent[] {
+    return (this.#needed ?? [])
+      .filter(({ address }) => existsSync(locateHostKeys(address)))
+      .map(each => ({ name: each.name, address: each.address, mayLackService: !this.#visited.has(each) }))
+  }
+
+  async #setUp(machine: Machine, target: Needed): Promise<void> {
+    await setUpAgent(this.#session, machine, target, this.#settings)
+    this.#visited.add(target)
+    const rest: string = await new Keys(this.#session, this.#settings.owner).run('end_replacement')
+    this.aboutOldKey = rest === '' ? [] : [rest]
+  }
+
+  async #list(): Promise<readonly Needed[]> {
+    this.#needed ??= await findNeeded(this.#session, this.#settings.site, this.#directors)
+    return this.#needed
+  }
+}
+
+function adviseMonitoring(
+  { title, unit, startsAtBoot }: Monitoring,
+  file: SiteFile,
+  { mail }: SetupOptions,
+): string[] {
+  const ignored: string[] =
+    file.site === undefined ? [] : mail.filter(each => !file.site?.contacts?.mail?.includes(each))
+  return [
+    ...(startsAtBoot
+      ? []
+      : [`${title} does not start at boot. To change that: sudo systemctl enable ${unit}`]),
+    ...(findProgram('mail') === undefined
+      ? [`${title} sends its mails with the program mail. Install it.`]
+      : []),
+    ...ignored.map(
+      each => `${each} gets no mail, because the site file stays as it is. Add it to contacts.mail there.`,
+    ),
+  ]
+}

@@ -1,0 +1,105 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { openStored, type Probes } from '@lvs/checks/probe'
+import { findOutputs } from '#look/shared.ts'
+import { agentServices } from '#site/plan/host-services.ts'
+import { unreachableOutput } from '../../serve/options.ts'
+import type { Target } from '../../ssh/script.ts'
+import type { Monitoring } from '../monitoring.ts'
+import { type LastResult, openIcinga, openNagios, type Results } from './results.ts'
+
+export interface Agent extends Pick<Target, 'name' | 'address'> {
+  /** It has the key from an earlier run, but may have left the objects since. */
+  readonly mayLackService: boolean
+}
+
+export interface ProofOrder extends Pick<Monitoring, 'format'> {
+  /** nagios.cfg, or the socket of Icinga 2. */
+  readonly source: string
+  readonly site: string
+  readonly agents: readonly Agent[]
+  readonly seconds: number
+}
+
+export interface Proof {
+  readonly hosts: readonly string[]
+  /** One line for each agent without a good new result. */
+  readonly failures: readonly string[]
+  /** The output of a check that Icinga could not send to serve. */
+  readonly unserved?: string | undefined
+}
+
+/** A system that reloads loses its commands. */
+const repeatSeconds: number = 15
+
+/** `lvs-checks setup --prove ORDER`: the setup calls itself like this, as the user of the monitoring system. */
+export async function prove(order: ProofOrder, probes: Probes, signal: AbortSignal): Promise<Proof> {
+  const { format, source, site, agents, seconds } = order
+  // Otherwise a service would repeat what an earlier look has seen.
+  for (const { name, address } of agents) {
+    const file = openStored('shared', findOutputs({ site, 'ssh-option': [] }, address).name, probes)
+    await file.remove()
+    if (file.failure !== undefined)
+      return { hosts: [], failures: [`${name}: cannot remove its earlier result: ${file.failure.text}`] }
+  }
+  const results: Results = format === 'nagios' ? openNagios(source) : openIcinga(source)
+  return awaitResults(results, agents, AbortSignal.any([signal, AbortSignal.timeout(seconds * 1000)]))
+}
+
+/** Forces the service Agent of these hosts. If the system takes no commands, its next regular check counts. */
+export async function awaitResults(
+  results: Results,
+  agents: readonly Agent[],
+  signal: AbortSignal,
+): Promise<Proof> {
+  // The time of a result has whole seconds.
+  const since: number = Math.ceil(Date.now() / 1000)
+  await sleep(since * 1000 - Date.now() + 10)
+  const forced = new Map<string, number>()
+  let firstUnserved: string | undefined
+  for (; ; await sleep(500)) {
+    let absence = `its service ${agentServices.ssh} is missing`
+    const all: LastResult[] = await results.read().catch(error => {
+      absence = `cannot read the results: ${error.message}`
+      return []
+    })
+    const find = (name: string): LastResult | undefined =>
+      all.find(({ host, service }) => host === name && service === agentServices.ssh)
+    const hosts: string[] = agents.flatMap(({ name, mayLackService }) =>
+      mayLackService && !find(name) ? [] : name,
+    )
+    const ofAgents: (LastResult | undefined)[] = hosts.map(find)
+    const unserved: LastResult[] = all.filter(({ output }) => unreachableOutput.test(output))
+    firstUnserved ??= unserved[0]?.output
+    const outdated: LastResult[] = [...ofAgents, ...unserved].flatMap(each =>
+      each && each.time < since ? each : [],
+    )
+    if (signal.aborted || (outdated.length === 0 && !ofAgents.includes(undefined))) {
+      const failures: string[] = ofAgents.flatMap((each, at) => {
+        const problem: string | undefined = each === undefined ? absence : findProblem(each, since)
+        return problem === undefined ? [] : `${hosts[at]}: ${problem}`
+      })
+      return { hosts, failures, unserved: firstUnserved }
+    }
+    for (const each of outdated) await forceCheck(results, each, forced)
+  }
+}
+
+function findProblem({ time, state, output }: LastResult, since: number): string | undefined {
+  if (time < since) return `its service ${agentServices.ssh} was not checked in time`
+  return state === 0 ? undefined : output
+}
+
+/** @param forced when each check was last forced */
+async function forceCheck(
+  results: Results,
+  { host, service }: LastResult,
+  forced: Map<string, number>,
+): Promise<void> {
+  const now: number = Math.floor(Date.now() / 1000)
+  const subject: string = service === '' ? `HOST_CHECK;${host}` : `SVC_CHECK;${host};${service}`
+  if (now - (forced.get(subject) ?? 0) < repeatSeconds) return
+  await results.send(`[${now}] SCHEDULE_FORCED_${subject};${now}`).then(
+    () => forced.set(subject, now),
+    () => undefined,
+  )
+}

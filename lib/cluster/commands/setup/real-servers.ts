@@ -1,0 +1,163 @@
+/** The real servers that the plan lists. The setup logs in to no other one. */
+
+import { globSync } from 'node:fs'
+import { homedir } from 'node:os'
+import { resolve as resolvePath } from 'node:path'
+import { isOfLoopback } from '@lvs/checks/core'
+import { parseTable } from '@lvs/checks/parsers'
+import { resolve, runInTurns } from '@lvs/checks/probe'
+import { withinSeconds } from '@lvs/plugin'
+import type { Context } from '#agent/run-check.ts'
+import { findCluster } from '#look/find-cluster.ts'
+import { listVirtualServices, nameDirectors } from '#site/file/directors.ts'
+import { listRealServers } from '#site/plan/hosts.ts'
+import { refuseSilent } from '../init/directors.ts'
+import { findHostNames } from '../init/real-servers.ts'
+import { removeAgentMarks } from '../init/render.ts'
+import { readSshConfig } from '../init/ssh-config.ts'
+import { readText } from '../objects/publish/survey.ts'
+import { findDirector, type NamedDirector } from './directors.ts'
+import type { Login } from './machines.ts'
+import type { HostFacts } from './package.ts'
+import type { Machine } from './root-shell.ts'
+import type { Session } from './session.ts'
+import { askWithoutSite, matchDirectors, type SiteFile } from './site.ts'
+
+export interface ListedServer {
+  readonly address: string
+  /** `web1 (192.0.2.21)` */
+  readonly title: string
+  readonly login: Login
+  readonly machine: Machine
+}
+
+/** Does some work with the directors of the site file. That file then has an agent on each real server. */
+export async function askWithSite<Answer>(
+  session: Session,
+  { path, site }: SiteFile,
+  directors: readonly NamedDirector[],
+  work: (context: Context) => Promise<Answer>,
+): Promise<Answer> {
+  const matched = site && matchDirectors(site, directors)
+  const find = (address: string) => (matched?.get(address) ?? findDirector(directors, address))?.machine
+  return session.ask(find, work, new Map([[path, removeAgentMarks(await session.readText(path))]]))
+}
+
+/** Asks the directors for the addresses of their real servers. That needs our package there. */
+export async function askForAddresses(
+  session: Session,
+  file: SiteFile,
+  directors: readonly NamedDirector[],
+): Promise<string[]> {
+  await session.becomeRoot(directors.map(({ machine }) => machine))
+  const bare = askWithoutSite(file.cluster, directors)
+  const given = file.site === undefined ? bare : { ...bare, config: [], site: file.path }
+  return askWithSite(session, file, directors, async context => {
+    const found = await findCluster(given, context)
+    refuseSilent(found, context.probes)
+    const all = nameDirectors(found.sources, new Set())
+    return listRealServers(all, listVirtualServices(all), found.site, new Set())
+      .filter(({ isDirector, isUnreachable }) => !isDirector && !isUnreachable)
+      .flatMap(({ addresses }) => addresses[0] ?? [])
+  })
+}
+
+/** Without our package, only the table of the kernel shows them. It lacks sorry servers, and servers that are down. */
+export function readAddresses(facts: readonly HostFacts[], directors: readonly NamedDirector[]): string[] {
+  const services = facts.flatMap(({ table }) => [
+    ...(parseTable(table, 'proc').table?.services.values() ?? []),
+  ])
+  const addresses = new Set(services.flatMap(({ servers }) => servers.map(({ address }) => address)))
+  return [...addresses].filter(each => !isOfLoopback(each) && findDirector(directors, each) === undefined)
+}
+
+/** The user and the port, each only if all directors have the same. */
+export function findCommonLogin(directors: readonly NamedDirector[]): Omit<Login, 'host'> {
+  const findCommon = <Value>(values: readonly Value[]) => (new Set(values).size === 1 ? values[0] : undefined)
+  return {
+    user: findCommon(directors.map(({ login }) => login.user)),
+    port: findCommon(directors.map(({ login }) => login.port)),
+  }
+}
+
+/** Chooses for each address the name by which the administrator logs in. They get the user and the port of the directors. */
+export function listServers(
+  session: Session,
+  addresses: readonly string[],
+  directors: readonly NamedDirector[],
+): Promise<ListedServer[]> {
+  const { user, port } = findCommonLogin(directors)
+  return session.ask(
+    () => undefined,
+    async context => {
+      const [hostNames, aliases] = await Promise.all([
+        findHostNames(addresses, context),
+        readAliases(context),
+      ])
+      return runInTurns(addresses.toSorted(), async address => {
+        const full: string | undefined = hostNames.get(address)
+        const names: string[] = full === undefined ? [] : [full, full.split('.', 1).join()]
+        const named: string[] = aliases.flatMap(({ alias, target }) =>
+          [address, ...names].includes(target) ? alias : [],
+        )
+        const candidates: string[] = named.length === 1 ? named : await listKnown(names, context)
+        const host: string = (await findLeading(candidates, address, context)) ?? address
+        const login: Login = { host, user, port }
+        const title: string = host === address ? address : `${host} (${address})`
+        return { address, title, login, machine: session.connections.open(login) }
+      })
+    },
+  )
+}
+
+/** The names in ~/.ssh/config, each with the host that it stands for. */
+function readAliases({ probes, deadline }: Context): Promise<{ alias: string; target: string }[]> {
+  const folder = `${homedir()}/.ssh`
+  const main: string = readText(`${folder}/config`)
+  const patterns: string[] = [...main.matchAll(/^[ \t]*Include[ \t=]+(.*)$/gim)].flatMap(([, list = '']) =>
+    list.trim().split(/\s+/),
+  )
+  const included: string[] = globSync(
+    patterns.map(each => resolvePath(folder, each.replace(/^~/, homedir()))),
+  )
+  const lines = [main, ...included.map(path => readText(path))]
+    .join('\n')
+    .matchAll(/^[ \t]*Host[ \t=]+(.*)$/gim)
+  const names = [...lines].flatMap(
+    ([, list = '']) => list.split(/\s+/).find(each => /^\w[\w.-]*$/.test(each)) ?? [],
+  )
+  return runInTurns([...new Set(names)], async alias => ({
+    alias,
+    target: (await readSshConfig(alias, probes, deadline)).get('hostname') ?? alias,
+  }))
+}
+
+/** Those of these names whose host key ssh knows. */
+async function listKnown(names: readonly string[], { probes, deadline }: Context): Promise<string[]> {
+  const known: string[] = []
+  for (const name of names.filter(each => /^\w[\w.-]*$/.test(each))) {
+    const config = await readSshConfig(name, probes, deadline)
+    const entry: string = config.get('port') === '22' ? name : `[${name}]:${config.get('port')}`
+    for (const file of `${config.get('userknownhostsfile')} ${config.get('globalknownhostsfile')}`.split(
+      ' ',
+    )) {
+      const search = await probes.command('ssh-keygen', ['-F', entry, '-f', file], deadline)
+      if (search.ok && search.value.exitCode === 0) known.push(name)
+    }
+  }
+  return known
+}
+
+/** The first of these names with which ssh reaches this address. A short name may belong to a host of another domain. */
+async function findLeading(
+  names: readonly string[],
+  address: string,
+  { probes, deadline }: Context,
+): Promise<string | undefined> {
+  for (const name of names) {
+    const target: string = (await readSshConfig(name, probes, deadline)).get('hostname') ?? name
+    const found = await resolve(target, undefined, withinSeconds(5, deadline))
+    if (found.ok && found.value.includes(address)) return name
+  }
+  return undefined
+}

@@ -1,0 +1,104 @@
+import { isIP } from 'node:net'
+import { fix } from '@lvs/checks/core'
+import { quoteWord } from '@lvs/plugin/text'
+import { listJumps } from '#look/jump-host.ts'
+import { findSshPort, findSshUser } from '#site/file/ssh-login.ts'
+import { Refusal } from '#site/options/refusal.ts'
+import { newKeySteps } from '../ssh/authorized-keys.ts'
+import { describeNewKey, jumpAdvice, keyChanges } from '../ssh/changes.ts'
+import { listDirectors, planReplacement } from '../ssh/plan-replacement.ts'
+import type { KeyHolder } from '../ssh/script.ts'
+import type { NamedDirector } from './directors.ts'
+import { Keys } from './keys.ts'
+import type { Login } from './machines.ts'
+import { findMonitoring, type Monitoring } from './monitoring.ts'
+import type { SetupOptions } from './options.ts'
+import type { Plan } from './plan.ts'
+import type { Agent } from './proof/prove.ts'
+import { planProof } from './proof/step.ts'
+import { findCommonLogin, listServers } from './real-servers.ts'
+import { readStart, type Start } from './record.ts'
+import type { Machine } from './root-shell.ts'
+import type { Session, Step } from './session.ts'
+import { matchDirectors, type SiteFile } from './site.ts'
+
+/** @throws Refusal */
+export async function planNewKey(
+  session: Session,
+  _: SetupOptions,
+  file: SiteFile,
+  directors: readonly NamedDirector[],
+): Promise<Plan> {
+  const { path, cluster, site } = file
+  const start: Start | undefined = readStart(cluster)
+  if (start === undefined || site === undefined)
+    throw new Refusal(`this host has no record of a setup for the cluster ${cluster}`, [
+      fix(
+        'Check --cluster. After a setup by hand, use',
+        `sudo lvs-checks ssh-setup --site ${quoteWord(path)} --replace-key --run`,
+      ),
+    ])
+  const monitoring: Monitoring = await findMonitoring(start.format, start.folder)
+  const { holders, hasBegun } = await planReplacement(path, session.program.probes)
+  const keys = new Keys(session, monitoring.user)
+  const named = matchDirectors(site, directors)
+  const steps: Step[] = []
+  for (const holder of holders) {
+    const machine: Machine =
+      named.get(holder.address)?.machine ?? (await openOther(session, holder, directors))
+    steps.push(planHolder(keys, holder, machine))
+  }
+  const begin: Step = {
+    title: describeNewKey(hasBegun),
+    details: keyChanges,
+    run: async () => void (await keys.run('begin_replacement')),
+  }
+  const end: Step = {
+    title: 'Remove the old key from this host',
+    async run() {
+      const rest: string = await keys.run('end_replacement')
+      if (rest !== '') throw new Refusal('the old key is not removed everywhere', undefined, [rest])
+    },
+  }
+  const servers: KeyHolder[] = holders.filter(
+    each => each.site.cluster === cluster && !named.has(each.address),
+  )
+  const agents: Agent[] = [...listDirectors(site), ...servers].map(({ name, address }) => ({
+    name,
+    address,
+    mayLackService: !named.has(address),
+  }))
+  return {
+    title: 'replace the key of this monitoring host',
+    steps: [begin, ...steps, end, planProof(session, monitoring, file, () => agents)],
+    begin: async () => void (await session.runHere('true')),
+    listAdvice: () => (holders.some(each => listJumps(each.site).length > 0) ? [jumpAdvice] : []),
+  }
+}
+
+function planHolder(keys: Keys, holder: KeyHolder, machine: Machine): Step {
+  const { address, isSetUp, site } = holder
+  return {
+    title: `Log in to ${machine.name} of ${site.cluster}, and ${isSetUp ? 'replace' : 'remove'} the old key`,
+    mayFail: true,
+    async run() {
+      if (isSetUp) await keys.give(machine, holder, newKeySteps)
+      else await keys.removeOld(machine, address, await keys.run('list_public_keys'))
+    },
+  }
+}
+
+/** A real server, or a host of another cluster. Its site file knows its port. */
+async function openOther(
+  session: Session,
+  { address, port, site }: KeyHolder,
+  directors: readonly NamedDirector[],
+): Promise<Machine> {
+  const [listed] = isIP(address) === 0 ? [] : await listServers(session, [address], directors)
+  const login: Login = {
+    host: listed?.login.host ?? address,
+    user: findCommonLogin(directors).user ?? findSshUser(site),
+    port: port ?? findSshPort(site),
+  }
+  return session.connections.open(login)
+}

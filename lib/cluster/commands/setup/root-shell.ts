@@ -1,0 +1,107 @@
+import type { ChildProcessWithoutNullStreams } from 'node:child_process'
+import { addAbortListener, once } from 'node:events'
+import { fix, type Hint } from '@lvs/checks/core'
+import { BoundedBytes, type CommandResult } from '@lvs/checks/probe'
+import { quoteWords } from '@lvs/plugin/text'
+import { Refusal } from '#site/options/refusal.ts'
+import type { Passwords } from './passwords.ts'
+
+/** This host, or one to which the administrator logs in. */
+export interface Machine {
+  readonly name: string
+  /** Starts a line of the shell there, as the administrator. */
+  start(line: string): ChildProcessWithoutNullStreams
+  /** Why no shell has started, if ssh has ended with this message. */
+  explainSilence?(message: string): Refusal
+}
+
+export interface RootCall {
+  readonly line: string
+  readonly input?: string | Buffer
+  /** Gets each change as it happens. The scripts print those on stderr, after a plus. */
+  readonly onChange?: (change: string) => void
+  readonly signal?: AbortSignal
+}
+
+const prompt: string = 'lvs-checks:password:'
+const greeting: string = 'lvs-checks:0\n'
+const outputLimit: number = 64_000_000
+const messageLimit: number = 100_000
+
+/**
+ * Runs a line as root. sudo only gets a password while it asks for one, and the input only follows when the shell of root has
+ * greeted. So no other program can read the password.
+ * @throws Refusal if the login or sudo fails
+ */
+export async function runAsRoot(
+  machine: Machine,
+  passwords: Passwords,
+  call: RootCall,
+): Promise<CommandResult> {
+  const choose = `if [ "$(id -u)" = 0 ]; then exec sh -c "$0"; else exec sudo -S -p ${prompt} sh -c "$0"; fi`
+  const asRoot = `echo "lvs-checks:$(id -u)" >&2; cd /; ${call.line}`
+  const child = machine.start(quoteWords(['sh', '-c', choose, asRoot]))
+  let [messages, isRoot, prompts, shown] = ['', false, 0, 0]
+  const answer = async (rejected: number): Promise<void> => {
+    const password: string | undefined = await passwords.find(machine.name, rejected)
+    if (password === undefined) child.stdin.end()
+    else child.stdin.write(`${password}\n`)
+  }
+  const showChanges = (): void => {
+    const end: number = messages.lastIndexOf('\n') + 1
+    for (const [, change = ''] of messages.slice(shown, end).matchAll(/^\+ (.*)$/gm)) call.onChange?.(change)
+    // Only the end explains a failure.
+    const cut: number = Math.max(0, messages.length - messageLimit)
+    ;[messages, shown] = [messages.slice(cut), Math.max(0, end - cut)]
+  }
+  child.stderr.setEncoding('utf8').on('data', (part: string) => {
+    messages += part
+    if (!isRoot && messages.includes(greeting)) {
+      isRoot = true
+      if (prompts > 0) passwords.confirm(machine.name)
+      messages = messages.slice(messages.indexOf(greeting) + greeting.length)
+      child.stdin.end(call.input ?? '')
+    }
+    if (isRoot) showChanges()
+    else if (messages.length > messageLimit) child.kill()
+    else if (messages.split(prompt).length - 1 > prompts) void answer(prompts++)
+  })
+  using _ = call.signal && addAbortListener(call.signal, () => child.kill())
+  const result = await collect(child)
+  if (isRoot) return { ...result, stderr: messages }
+  const message: string = messages.replaceAll(prompt, '\n')
+  throw (
+    (result.exitCode === 255 && machine.explainSilence?.(message)) || explainSudo(machine, message, prompts)
+  )
+}
+
+/** Waits for the end of a program, and returns what it has printed on stdout. */
+export async function collect(child: ChildProcessWithoutNullStreams): Promise<Omit<CommandResult, 'stderr'>> {
+  const stdout = new BoundedBytes(outputLimit)
+  child.stdout.on('data', (part: Buffer) => stdout.add(part))
+  // The exit code shows why the program has not read its input.
+  child.stdin.on('error', () => undefined)
+  const [exitCode, signal] = await once(child, 'close')
+  return {
+    exitCode: exitCode ?? undefined,
+    signal: signal ?? undefined,
+    cut: stdout.isCut,
+    stdout: stdout.takeText(),
+  }
+}
+
+export function listLastLines(text: string, most: number = 15): string[] {
+  return text
+    .split(/\r?\n/)
+    .filter(line => line.trim() !== '')
+    .slice(-most)
+}
+
+function explainSudo({ name }: Machine, message: string, prompts: number): Refusal {
+  const hint: Hint = [
+    prompts > 0 && /password (?:was provided|attempt)/.test(message)
+      ? fix('Type your password for sudo. Without a terminal, send it as a line on stdin')
+      : fix('Use a user who may run all commands with sudo, or root'),
+  ]
+  return new Refusal(`cannot become root on ${name}`, hint, listLastLines(message, 3))
+}

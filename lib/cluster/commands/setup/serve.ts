@@ -1,0 +1,111 @@
+/** The steps that switch `lvs-checks serve` on and off. */
+
+import { existsSync } from 'node:fs'
+import { defaultsOf } from '@lvs/plugin/runner'
+import { quoteWord } from '@lvs/plugin/text'
+import { runFolder, serveOptions } from '../serve/options.ts'
+import { runAsAdmin, thisMachine } from './machines.ts'
+import { adviseLog, icingaData, type Monitoring, renderCallAs } from './monitoring.ts'
+import { hasOtherCluster, sharedRecords } from './record.ts'
+import type { Session, Step } from './session.ts'
+
+const [authority, certificates] = [`${icingaData}/ca`, `${icingaData}/certs`]
+
+/**
+ * Icinga 2 only trusts what its CA has signed. `icinga2 api setup` would make one too, but it also opens a port.
+ * A satellite has the certificate of a CA, but not its key.
+ */
+const makeAuthority: string = `if [ ! -e ${certificates}/ca.crt ]; then
+  [ -e ${authority}/ca.key ] || [ -n "$(ls ${certificates} 2>/dev/null)" ] || touch ${sharedRecords.authority}
+  [ -e ${authority}/ca.key ] || run icinga2 pki new-ca
+  step='icinga2 variable get NodeName'; node=$(icinga2 variable get NodeName); own=${certificates}/$node
+  runuser -u "$user" -- mkdir -p -m 700 ${certificates}
+  if [ ! -e "$own.crt" ]; then
+    run icinga2 pki new-cert --cn "$node" --key "$own.key" --csr "$own.csr"
+    run icinga2 pki sign-csr --csr "$own.csr" --cert "$own.crt"
+  fi
+  run runuser -u "$user" -- cp ${authority}/ca.crt ${certificates}/ca.crt
+elif [ ! -e ${authority}/ca.key ] && [ ! -e ${defaultsOf(serveOptions).cert} ]; then
+  echo 'It stays off, because this host lacks the CA of Icinga 2. See: lvs-checks docs serve'; exit
+fi`
+
+const disableServe: string = `[ ! -e ${sharedRecords.serve} ] || run systemctl disable --now "$(cat ${sharedRecords.serve})"`
+
+const aboutIcinga: readonly string[] = [
+  `If Icinga 2 has no CA, make one in ${authority} and ${certificates}.`,
+  `serve listens on 127.0.0.1:${defaultsOf(serveOptions).port}. If Icinga 2 cannot connect there, disable it again.`,
+]
+
+/** Nothing if serve cannot work here, if it is on, or if the user has switched it off after an earlier setup. */
+export async function planServe(
+  session: Session,
+  { format, user, canUseServe }: Monitoring,
+): Promise<Step[]> {
+  const unit: string = quoteWord(`lvs-checks@${user}`)
+  const state: string = await runAsAdmin(thisMachine, `systemctl is-enabled ${unit}`)
+  if (!canUseServe || state.trim() !== 'disabled' || existsSync(sharedRecords.serveSettled)) return []
+  const script = `user=${quoteWord(user)}
+${format === 'icinga2' ? makeAuthority : ''}
+echo ${unit} >${sharedRecords.serve}
+run systemctl enable --now ${unit} || { systemctl disable --now ${unit}; rm ${sharedRecords.serve}; false; }
+touch ${sharedRecords.serveSettled}
+${renderServeWait(user)}`
+  const hint = [adviseLog(unit)]
+  return [
+    {
+      title: 'Enable the service lvs-checks serve, which runs all checks in one process',
+      details: [
+        `Its unit is lvs-checks@${user}.service, and its folder is ${runFolder}.`,
+        ...(format === 'icinga2' ? aboutIcinga : []),
+      ],
+      mayFail: true,
+      run: async () => session.report(...(await session.runHere(script, hint)).split('\n')),
+    },
+  ]
+}
+
+/** One command. If serve runs, it waits until serve works for the monitoring system, or prints why it does not. */
+export function renderServeWait(user: string): string {
+  const status: string = renderCallAs(user, 'serve', '--status')
+  return `if systemctl -q is-active ${quoteWord(`lvs-checks@${user}`)}; then
+  for second in $(seq 20); do
+    answer=$(${status}) && break
+    [ $second != 20 ] || printf '%s\\n' "$answer"
+    sleep 1
+  done
+fi`
+}
+
+/** Switches serve off if the setup has switched it on. Otherwise the CheckCommands avoid it by themselves. */
+export async function giveUpServe(session: Session, output: string): Promise<void> {
+  session.report(output)
+  await session.runHere(`${disableServe}\nrm -f ${sharedRecords.serve}`)
+  session.notes.push(
+    'Icinga 2 cannot reach lvs-checks serve, so the checks run without it. See: lvs-checks docs serve',
+  )
+}
+
+/** Nothing while another cluster has a setup. */
+export function planServeUndo(session: Session, cluster: string): Step[] {
+  const isMade: boolean = [sharedRecords.serve, sharedRecords.authority].some(path => existsSync(path))
+  if (!isMade || hasOtherCluster(cluster)) return []
+  const script = `${disableServe}
+if [ -e ${sharedRecords.authority} ]; then
+  if grep -Rqs --exclude-dir=features-available '^[[:space:]]*object ApiListener' /etc/icinga2; then
+    echo 'The CA stays, because the API of Icinga 2 uses it.'
+  else run rm -rf ${authority} ${certificates}; fi
+fi
+rm -f ${Object.values(sharedRecords).join(' ')}`
+  const details: string[] = existsSync(sharedRecords.authority)
+    ? ['Remove the CA that the setup has made for Icinga 2.']
+    : []
+  return [
+    {
+      title: 'Disable the service lvs-checks serve',
+      details,
+      mayFail: true,
+      left: 'the service lvs-checks serve on this host',
+      run: async () => session.report(await session.runHere(script)),
+    },
+  ]
+}

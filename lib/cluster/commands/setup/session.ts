@@ -1,0 +1,171 @@
+import type { Hint } from '@lvs/checks/core'
+import { type CommandResult, failure, type Probes, success } from '@lvs/checks/probe'
+import { startDeadline } from '@lvs/plugin/runner'
+import { quoteWord, quoteWords } from '@lvs/plugin/text'
+import type { Context, Loaders } from '#agent/run-check.ts'
+import { siteFolder } from '#site/file/site-folder.ts'
+import { Refusal } from '#site/options/refusal.ts'
+import { readSshConfig } from '../init/ssh-config.ts'
+import { ownWords } from '../serve/self.ts'
+import { writeFunction } from '../ssh/script.ts'
+import { type SetupSurroundings, withoutMemory } from '../ssh/setup.ts'
+import { Connections, thisMachine } from './machines.ts'
+import { Passwords } from './passwords.ts'
+import { listLastLines, type Machine, type RootCall, runAsRoot } from './root-shell.ts'
+import type { ConfigReader } from './ssh-settings.ts'
+import type { Terminal } from './terminal.ts'
+
+export interface Program extends SetupSurroundings {
+  readonly loaders: Loaders
+}
+
+/** One line of the plan. */
+export interface Step {
+  readonly title: string
+  /** Further lines of the plan. */
+  readonly details?: readonly string[]
+  /** The next steps do not need this one. */
+  readonly mayFail?: boolean
+  /** It is skipped unless all these steps have succeeded. */
+  readonly needs?: readonly Step[]
+  /** For an undo: what is left if this step fails or is skipped. */
+  readonly left?: string
+  /** @throws Refusal */
+  run(): Promise<void>
+}
+
+const fileLimit: number = 4_000_000
+const askingSeconds: number = 120
+/** For the scripts on this host. Those for other hosts begin with `hostStart`. */
+const localStart: string = `set -e; umask 022; PATH=$PATH:/usr/sbin:/sbin
+trap '[ $? = 0 ] || echo "failed step: $step"' EXIT
+run() { step=$*; printf '+ %s\\n' "$step" >&2; "$@" >&2; }
+${writeFunction}`
+
+/** All that one run of the setup does outside of its process. */
+export class Session implements Disposable {
+  readonly connections = new Connections()
+  readonly terminal: Terminal
+  readonly program: Program
+  readonly signal: AbortSignal
+  /** For the end of the output. */
+  readonly notes: string[] = []
+  hasChanged: boolean = false
+  readonly #passwords: Passwords
+
+  constructor(terminal: Terminal, program: Program, signal: AbortSignal) {
+    this.terminal = terminal
+    this.program = { ...program, probes: this.#addSudo(program.probes) }
+    this.signal = signal
+    this.#passwords = new Passwords(terminal)
+  }
+
+  [Symbol.dispose](): void {
+    this.connections[Symbol.dispose]()
+  }
+
+  /** The administrator may have closed a site file to all but root and the monitoring system. */
+  #addSudo(probes: Probes): Probes {
+    const readFile: Probes['readFile'] = async (path, ...limits) => {
+      const own = await probes.readFile(path, ...limits)
+      if (own.ok || own.kind !== 'denied' || !path.startsWith(`${siteFolder}/`)) return own
+      const { exitCode, stdout } = await this.runAsRoot(thisMachine, { line: `cat ${quoteWord(path)}` })
+      return exitCode === 0 ? success(Buffer.from(stdout)) : own
+    }
+    return { ...probes, readFile }
+  }
+
+  /** Empty if the file is missing. */
+  async readText(path: string): Promise<string> {
+    const content = await this.program.probes.readFile(path, fileLimit)
+    return content.ok ? content.value.toString() : ''
+  }
+
+  readonly readSshConfig: ConfigReader = async host => {
+    using deadline = startDeadline(askingSeconds, this.signal)
+    return await readSshConfig(host, this.program.probes, deadline)
+  }
+
+  /** Prints lines below the title of a step. */
+  report(...lines: readonly string[]): void {
+    for (const line of lines) if (line !== '') this.terminal.print(`      ${line}`)
+  }
+
+  /** @throws Refusal if the login or sudo fails */
+  runAsRoot(machine: Machine, call: RootCall): Promise<CommandResult> {
+    if (this.signal.aborted) throw new Refusal('the setup was stopped')
+    const onChange = (change: string): void => {
+      this.hasChanged = true
+      this.report(`+ ${change}`)
+    }
+    return runAsRoot(machine, this.#passwords, { onChange, signal: this.signal, ...call })
+  }
+
+  /** Lets sudo ask for its password, before any time limit runs. */
+  async becomeRoot(machines: readonly Machine[]): Promise<void> {
+    for (const machine of machines) await this.runAsRoot(machine, { line: 'true' })
+  }
+
+  /** @throws Refusal that names the failed step of the script */
+  async runScript(machine: Machine, script: string, hint?: Hint): Promise<CommandResult> {
+    const result: CommandResult = await this.runAsRoot(machine, { line: 'exec sh', input: `${script}\n` })
+    if (result.exitCode === 0) return result
+    const [, step] = /^failed step: (.+)$/m.exec(result.stdout) ?? []
+    const message: string =
+      step === undefined
+        ? `the work on ${machine.name} was interrupted`
+        : `on ${machine.name}, this step has failed: ${step}`
+    const said: string = result.stderr.slice(result.stderr.lastIndexOf(`+ ${step}\n`) + 1)
+    throw new Refusal(message, hint, listLastLines(said.replace(` ${step}\n`, '').replace(/^\+ .*$/gm, '')))
+  }
+
+  /** Runs a script as root on this host, and returns its output. */
+  async runHere(script: string, hint?: Hint): Promise<string> {
+    return (
+      await this.runScript(thisMachine, `{\n${localStart}\n${script}\n} </dev/null`, hint)
+    ).stdout.trim()
+  }
+
+  /** Runs another command of this program as root, and reports its output. */
+  async runCommand(words: readonly string[]): Promise<void> {
+    const line = `umask 022; exec ${quoteWords([...ownWords, ...words])}`
+    const { exitCode, stdout, stderr } = await this.runAsRoot(thisMachine, { line })
+    const lines: string[] = `${stdout}${stderr}`.trimEnd().split('\n')
+    if (exitCode === 0) return this.report(...lines)
+    throw new Refusal(`this command has failed: sudo lvs-checks ${quoteWords(words)}`, undefined, lines)
+  }
+
+  /**
+   * Does some work that asks directors. It can only reach the machines that `find` returns, whatever the directors describe.
+   * @param files replace those on the disk
+   */
+  async ask<Answer>(
+    find: (address: string) => Machine | undefined,
+    work: (context: Context) => Promise<Answer>,
+    files: ReadonlyMap<string, string> = new Map(),
+  ): Promise<Answer> {
+    const own: Probes = withoutMemory(this.program.probes)
+    const probes: Probes = {
+      ...own,
+      readFile: async (path, ...limits) => {
+        const text: string | undefined = files.get(path)
+        return text === undefined ? own.readFile(path, ...limits) : success(Buffer.from(text))
+      },
+      runAsAdmin: async (address, line) => {
+        const machine: Machine | undefined = find(address)
+        if (machine === undefined) return failure('denied', 'it is not on the command line')
+        try {
+          // A question must leave no file there.
+          const withoutStore = `export LVS_CHECKS_CACHE=/dev/null; ${line}`
+          return success(await this.runAsRoot(machine, { line: withoutStore, signal: ended.signal }))
+        } catch (error) {
+          if (error instanceof Refusal) return failure('denied', error.message, error.hint)
+          throw error
+        }
+      },
+    }
+    const ended = new AbortController()
+    using deadline = startDeadline(askingSeconds, this.signal)
+    return await work({ checks: this.program.loaders, probes, deadline }).finally(() => ended.abort())
+  }
+}

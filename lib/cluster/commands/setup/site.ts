@@ -1,0 +1,147 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { fix, orElse } from '@lvs/checks/core'
+import type { Probes } from '@lvs/checks/probe'
+import { commonOptions, defaultsOf } from '@lvs/plugin/runner'
+import { quoteWord } from '@lvs/plugin/text'
+import { readSiteFile } from '#site/file/read-cluster.ts'
+import { refuseSkipped } from '#site/file/read-site.ts'
+import { emptySite, type Site, type SiteDirector } from '#site/file/site.ts'
+import { siteFolder } from '#site/file/site-folder.ts'
+import { clusterOptions } from '#site/options/options.ts'
+import { Refusal } from '#site/options/refusal.ts'
+import { siteEnding } from '#site/options/typed-words.ts'
+import { removeAgentMarks } from '../init/render.ts'
+import { readText } from '../objects/publish/survey.ts'
+import { listDirectors } from '../ssh/plan-replacement.ts'
+import { refuseOwnKey } from '../ssh/setup.ts'
+import { findDirector, type NamedDirector } from './directors.ts'
+import { locateRecords } from './record.ts'
+import type { Session } from './session.ts'
+
+const mostFiles: number = 100_000
+
+/** The site file of the cluster. */
+export interface SiteFile {
+  readonly path: string
+  readonly cluster: string
+  /** undefined if the file does not exist yet. */
+  readonly site: Site | undefined
+}
+
+/**
+ * Finds the file by the name of the cluster, or else by its directors.
+ * @throws Refusal
+ */
+export async function findSiteFile(
+  cluster: string | undefined,
+  directors: readonly NamedDirector[],
+  probes: Probes,
+): Promise<SiteFile> {
+  const name: string = cluster ?? emptySite.cluster
+  const usual: string = join(siteFolder, `${name}.yaml`)
+  const found: SiteFile[] = []
+  const names = await probes.listFolder(siteFolder, mostFiles)
+  if (!names.ok && names.kind !== 'missing')
+    throw new Refusal(names.text, [
+      fix('Let your user read this folder', `sudo setfacl -m u:$USER:rx ${siteFolder}`),
+    ])
+  for (const each of (names.ok ? names.value : []).filter(file => siteEnding.test(file))) {
+    const path: string = join(siteFolder, each)
+    const site: Site | undefined = await readSiteFile(path, probes).catch(error => {
+      // A broken file may be that of this cluster.
+      if (cluster === undefined || path === usual) throw error
+      return undefined
+    })
+    const hasDirector: boolean = site?.directors?.some(each => findInSite(each, directors)) ?? false
+    if (site !== undefined && (cluster === undefined ? hasDirector : site.cluster === cluster))
+      found.push({ path, cluster: site.cluster, site })
+  }
+  const [first, second] = found
+  if (second !== undefined)
+    throw new Refusal(`both ${first?.path} and ${second.path} describe this cluster`, [
+      fix(cluster === undefined ? 'Use --cluster NAME' : 'Give each cluster a name of its own'),
+    ])
+  if (first !== undefined) return first
+  if (existsSync(usual))
+    throw new Refusal(`${usual} is the file of another cluster`, [fix('Use --cluster NAME')])
+  return { path: usual, cluster: name, site: undefined }
+}
+
+function findInSite(given: SiteDirector, directors: readonly NamedDirector[]): NamedDirector | undefined {
+  return findDirector(directors, given.name, given.address)
+}
+
+/** The directors of the site file by their addresses, each with its name on the command line. */
+export function matchDirectors(
+  site: Site,
+  directors: readonly NamedDirector[],
+): Map<string, NamedDirector | undefined> {
+  const all = listDirectors(site)
+  return new Map(all.map(({ address, given }) => [address, findInSite(given, directors)]))
+}
+
+/** @throws Refusal unless the command line and the site file have the same directors */
+export function refuseOtherDirectors({ path, site }: SiteFile, directors: readonly NamedDirector[]): void {
+  if (site === undefined) return
+  const matched = matchDirectors(site, directors)
+  const added = directors.find(each => ![...matched.values()].includes(each))
+  if (added !== undefined)
+    throw new Refusal(`${added.machine.name} is not among the directors in ${path}`, [
+      fix('Add it there'),
+      orElse(fix('For another cluster, use --cluster with a new name')),
+    ])
+  const [missing] = [...matched].find(([, director]) => director === undefined) ?? []
+  if (missing !== undefined)
+    throw new Refusal(`${path} also has the director ${missing}`, [
+      fix('Name every director on the command line'),
+    ])
+}
+
+/** @throws Refusal if this cluster needs the steps by hand */
+export function refuseOtherWays({ path, site }: SiteFile): void {
+  if (site === undefined) return
+  const byHand = fix('Use the steps by hand', 'lvs-checks docs setup')
+  refuseOwnKey(refuseSkipped(site))
+  if (site.transport !== 'ssh')
+    throw new Refusal(`${path} uses NRPE, but the setup uses ssh`, [
+      fix('Write transport: ssh there'),
+      orElse(byHand),
+    ])
+  if (site.icinga2 !== undefined)
+    throw new Refusal(`${path} has satellites of Icinga 2`, [
+      fix('Use the steps for satellites', 'lvs-checks docs site-file'),
+    ])
+}
+
+/** The options of a look at directors that no site file names yet. */
+export function askWithoutSite(cluster: string, directors: readonly NamedDirector[]) {
+  const config: string[] = directors.map(({ word }) => word)
+  return { ...defaultsOf({ ...commonOptions, ...clusterOptions }), cluster, config, ssh: true }
+}
+
+/** From then on, the monitoring asks the agent of this real server. The file keeps its owner and its mode. */
+export async function noteAgent(session: Session, { path }: SiteFile, name: string): Promise<void> {
+  const before: string = await session.readText(path)
+  const text: string = removeAgentMarks(before, [name])
+  if (text === before) return
+  await session.runHere(`step=${quoteWord(`remove ${name} from unreachable-hosts in ${path}`)}; echo "+ $step" >&2
+file=$(realpath ${quoteWord(path)}); cp -p "$file" "$file.new"
+printf %s ${quoteWord(text)} >"$file.new"; mv "$file.new" "$file"`)
+}
+
+/** A file that the user has changed is only renamed. One that the setup has not written stays. */
+export async function planSiteUndo(
+  session: Session,
+  { path, cluster }: SiteFile,
+): Promise<{ title: string; script: string } | undefined> {
+  const written: string = readText(locateRecords(cluster).site)
+  if (written === '' || !existsSync(path)) return undefined
+  const file: string = quoteWord(path)
+  if (removeAgentMarks(written) === removeAgentMarks(await session.readText(path)))
+    return { title: `Remove ${path}.`, script: `run rm ${file}; rmdir ${siteFolder} 2>/dev/null || true` }
+  return {
+    title: `Rename ${path} to ${path}.undone, because you have changed it.`,
+    script: `run mv --backup=numbered ${file} ${file}.undone`,
+  }
+}

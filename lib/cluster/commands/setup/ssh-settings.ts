@@ -1,0 +1,60 @@
+/** The monitoring system does not read ~/.ssh/config of the administrator. So a new site file gets what it needs from there. */
+
+import { formatEndpoint, parseTypedHost, type TypedHost } from '@lvs/checks/core'
+import type { SshConfig } from '../init/ssh-config.ts'
+import type { Login } from './machines.ts'
+
+export type ConfigReader = (host: string) => Promise<SshConfig>
+
+const usualPort: number = 22
+
+/** Where ssh connects for a login. */
+export async function findWay(login: Login, read: ConfigReader): Promise<{ target: string; port: number }> {
+  const config: SshConfig = await read(login.host)
+  return {
+    target: config.get('hostname') ?? login.host,
+    port: login.port ?? Number(config.get('port') ?? usualPort),
+  }
+}
+
+/** The value of ProxyJump without aliases, if all these logins have the same one. The site file has only one for all hosts. */
+export async function findCommonJump(
+  logins: readonly Login[],
+  read: ConfigReader,
+): Promise<string | undefined> {
+  const configs: SshConfig[] = await Promise.all(logins.map(({ host }) => read(host)))
+  const jumps = new Set(configs.map(each => each.get('proxyjump')))
+  const [jump] = jumps
+  if (jump === undefined || jumps.size > 1) return undefined
+  return (await Promise.all(jump.split(',').map(each => spellJump(each, read)))).join(',')
+}
+
+async function spellJump(word: string, read: ConfigReader): Promise<string> {
+  const typed: TypedHost | undefined = parseTypedHost(word)
+  if (typed === undefined) return word
+  const { target, port } = await findWay(typed, read)
+  const user: string | undefined = typed.user ?? (await read(typed.host)).get('user')
+  return `${user === undefined ? '' : `${user}@`}${formatEndpoint(target, port === usualPort ? undefined : port)}`
+}
+
+/**
+ * The section `ssh` of the site file. undefined if it would be empty.
+ * @param logins by the names of the hosts in the site file
+ */
+export async function writeSshSection(
+  logins: ReadonlyMap<string, Login>,
+  jump: string | undefined,
+  read: ConfigReader,
+): Promise<Record<string, unknown> | undefined> {
+  const ports = await Promise.all(
+    [...logins].map(async ([name, login]) => [name, (await findWay(login, read)).port] as const),
+  )
+  const unusual = ports.filter(([, port]) => port !== usualPort)
+  const isCommon: boolean = new Set(ports.map(([, port]) => port)).size === 1
+  const section = {
+    ...(unusual.length > 0 &&
+      (isCommon ? { port: unusual[0]?.[1] } : { ports: Object.fromEntries(unusual) })),
+    ...(jump !== undefined && { options: [`ProxyJump=${jump}`] }),
+  }
+  return Object.keys(section).length === 0 ? undefined : section
+}

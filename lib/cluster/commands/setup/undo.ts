@@ -1,0 +1,153 @@
+import { existsSync } from 'node:fs'
+import { fix } from '@lvs/checks/core'
+import { joinWords, quoteWord, withVerb } from '@lvs/plugin/text'
+import { locateHostKeys, setupFolder } from '#site/file/ssh-login.ts'
+import { Refusal } from '#site/options/refusal.ts'
+import { readText } from '../objects/publish/survey.ts'
+import { ownKeyFunctions, renderKeyRemoval } from '../ssh/own-keys.ts'
+import { locateHostList, planUndo, readHostList } from '../ssh/plan-undo.ts'
+import type { UndoneHost } from '../ssh/script.ts'
+import { askCluster } from '../ssh/setup.ts'
+import { undoAgent } from './agents.ts'
+import { findDirector, type NamedDirector } from './directors.ts'
+import { findMonitoring } from './monitoring.ts'
+import { planObjectsUndo } from './objects.ts'
+import type { SetupOptions } from './options.ts'
+import type { Plan } from './plan.ts'
+import { type ListedServer, listServers } from './real-servers.ts'
+import {
+  hasOtherCluster,
+  locateRecords,
+  readStart,
+  recordFolder,
+  type Start,
+  sharedRecords,
+} from './record.ts'
+import { planServeUndo } from './serve.ts'
+import type { Session, Step } from './session.ts'
+import { matchDirectors, planSiteUndo, type SiteFile } from './site.ts'
+
+/**
+ * The objects go first, so that nobody gets an alarm. No failure on this host keeps the agents from being removed.
+ * The site file and the records only go after all other steps, so that a later run can continue.
+ * No director is asked: the setup has listed its hosts.
+ * @throws Refusal
+ */
+export async function planSetupUndo(
+  session: Session,
+  options: SetupOptions,
+  file: SiteFile,
+  directors: readonly NamedDirector[],
+): Promise<Plan> {
+  const { cluster } = file
+  const start: Start | undefined = readStart(cluster)
+  if (start === undefined)
+    throw new Refusal(`this host has no record of a setup for the cluster ${cluster}`, [
+      fix('Check --cluster. For a setup by hand, see', 'lvs-checks docs agents'),
+    ])
+  // Objects that stay need their agents.
+  const keepsAgents: boolean = start.hadAgents || start.hadObjects
+  const monitoring = await findMonitoring(start.format, start.folder).catch(() => undefined)
+  const kept: string[] = [
+    ...(start.hadObjects ? ['the objects'] : []),
+    ...(keepsAgents ? ['the agents'] : []),
+  ]
+  const advice = `The undo has kept ${joinWords(kept)}, because of a setup by hand. To remove them, see: lvs-checks docs agents`
+  const steps: Step[] = [
+    ...(start.hadObjects ? [] : planObjectsUndo(session, start, monitoring, cluster)),
+    ...planServeUndo(session, cluster),
+    ...(keepsAgents ? [] : await planAgentsUndo(session, options, file, directors)),
+  ]
+  return {
+    title: `undo the setup of ${cluster}`,
+    steps: [...steps, { ...(await planOwnFiles(session, file, keepsAgents)), needs: steps }],
+    begin: async () => void (await session.runHere('true')),
+    listAdvice: () => (kept.length === 0 ? [] : [advice]),
+  }
+}
+
+/** @throws Refusal */
+async function planAgentsUndo(
+  session: Session,
+  options: SetupOptions,
+  { path, site, cluster }: SiteFile,
+  directors: readonly NamedDirector[],
+): Promise<Step[]> {
+  const matched = site && matchDirectors(site, directors)
+  const own: ListedServer[] = directors.map(director => ({
+    address: [...(matched ?? [])].find(([, each]) => each === director)?.[0] ?? director.login.host,
+    title: director.machine.name,
+    login: director.login,
+    machine: director.machine,
+  }))
+  const listed: string[] = (await readHostList(path, session.program.probes)) ?? []
+  const { undone } = locateRecords(cluster)
+  const finished: string[] = readText(undone).split('\n')
+  // ssh-setup may have set up a finished host again.
+  const isOpen = (address: string): boolean =>
+    !finished.includes(address) || existsSync(locateHostKeys(address))
+  const others = await listServers(
+    session,
+    listed.filter(address => isOpen(address) && !own.some(each => each.address === address)),
+    directors,
+  )
+  const titles: string[] = others.map(({ title }) => title)
+  if (others.length > 0 && !options['real-servers'])
+    throw new Refusal(`${withVerb(titles, 'has', 'have')} an agent too`, [
+      fix('Use --real-servers, so that the undo may log in there'),
+    ])
+  const all: ListedServer[] = [...own.filter(({ address }) => isOpen(address)), ...others]
+  const { hosts } = await session.ask(
+    address => findDirector(directors, address)?.machine,
+    ({ probes, deadline }) =>
+      planUndo(
+        path,
+        { targets: all.map(({ address }) => ({ address, allowed: [] })), isIncomplete: false, files: [] },
+        other => askCluster(other, undefined, { ...session.program, probes }, deadline),
+        probes,
+      ),
+  )
+  const runWithKeys = (script: string): Promise<string> => session.runHere(`${ownKeyFunctions}\n${script}`)
+  const planHost = ({ address, title, machine }: ListedServer): Step => {
+    const { neededBy }: Partial<UndoneHost> = hosts.find(each => each.address === address) ?? {}
+    const forget = `rm -f ${quoteWord(locateHostKeys(address))}; echo ${quoteWord(address)} >>${undone}`
+    return {
+      title:
+        neededBy === undefined
+          ? `Remove the agent from ${title}, with the packages that the setup has installed there`
+          : `Leave ${title} as it is, because ${neededBy.site} needs it`,
+      mayFail: true,
+      left: `the agent on ${title}, which may still have the key and the privileged helper. If that host is gone for good, run: sudo sh -c ${quoteWord(forget)}`,
+      async run() {
+        // If the setup has ended before this host, its key belongs to another cluster.
+        const keys: string = listed.includes(address) ? await runWithKeys('list_our_keys') : ''
+        if (neededBy === undefined) await undoAgent(session, machine, keys)
+        if (neededBy?.address !== address) await runWithKeys(`${forget}; settle_host ${quoteWord(address)}`)
+      },
+    }
+  }
+  const steps: Step[] = all.map(planHost)
+  const removeKey: Step = {
+    title: 'Remove the key from this host, unless another cluster needs it',
+    needs: steps,
+    left: `the key in ${setupFolder}`,
+    run: async () =>
+      session.report(...(await runWithKeys(renderKeyRemoval(locateHostList(path)))).split('\n')),
+  }
+  return [...steps, removeKey]
+}
+
+async function planOwnFiles(session: Session, file: SiteFile, keepsSite: boolean): Promise<Step> {
+  const site = keepsSite ? undefined : await planSiteUndo(session, file)
+  const shared: string[] = hasOtherCluster(file.cluster) ? [] : Object.values(sharedRecords)
+  const script = `${site?.script ?? ''}
+step=${quoteWord(`remove the records in ${recordFolder}`)}; echo "+ $step" >&2
+rm -f ${[...shared, ...Object.values(locateRecords(file.cluster))].join(' ')}
+rmdir ${recordFolder} 2>/dev/null || true`
+  return {
+    title: 'Remove the records of the setup',
+    details: [...(site === undefined ? [] : [site.title]), 'The history in /var/cache/lvs-checks stays.'],
+    left: `${file.path} and the records in ${recordFolder}, which the next run needs`,
+    run: async () => void (await session.runHere(script)),
+  }
+}

@@ -1,0 +1,42 @@
+/** Each change of the setup, for its plan and for the head of the script. */
+
+import { doorFolder, doorSettings, missingProgramsFile, readerStore, readerUser } from '@lvs/checks/core'
+import { setupFolder, setupUser } from '#site/file/ssh-login.ts'
+import { unitFile } from '../door/unit.ts'
+import { hostRecord } from './host-start.ts'
+import { packages } from './host-steps.ts'
+
+export const ownChanges: string = `This host keeps the keys, the host keys and a list of the hosts in ${setupFolder}.`
+
+const doorChanges: readonly string[] = [
+  `- The door, through which this user sees what root sees, but can change nothing: lvs-checks-door@${setupUser}.service,`,
+  `  ${unitFile}, ${doorSettings} and ${doorFolder}.`,
+  `- The user and group ${readerUser}, which runs the checks behind the door, with ${readerStore}.`,
+  '- If /proc has hidepid: the group procview for the door, gid=procview in /etc/fstab, and a remount of /proc.',
+]
+
+export function listHostChanges(opensDoor: boolean): string[] {
+  return [
+    `- The user and group ${setupUser}, with /home/${setupUser}. The key in its .ssh/authorized_keys can only run the checks.`,
+    `- Linger for this user, which keeps the journal short: /var/lib/systemd/linger/${setupUser}.`,
+    ...(opensDoor
+      ? doorChanges
+      : ['- No door: the agent only sees what every user sees, unless you have opened one.']),
+    `- Those of these packages that the checks miss: ${packages.join(', ')}.`,
+    `  If one cannot be installed, ${missingProgramsFile} names its program.`,
+    `- A record for the undo in ${hostRecord}. The checks may keep files in /var/cache/lvs-checks and /var/tmp/lvs-checks-UID.`,
+  ]
+}
+
+export function describeNewKey(hasBegun: boolean): string {
+  return hasBegun
+    ? `Continue with the new key in ${setupFolder}, which an earlier run has made`
+    : `Make a new key in ${setupFolder}`
+}
+
+export const keyChanges: readonly string[] = [
+  `On each host, ~${setupUser}/.ssh/authorized_keys gets the new key, with the options of the old one.`,
+  'The old key is removed after a login with the new one. Until then, the checks use both.',
+]
+
+export const jumpAdvice: string = 'Remove the old key from your jump host yourself.'

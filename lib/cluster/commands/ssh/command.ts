@@ -1,0 +1,40 @@
+import { sshService, sshVariable } from '@lvs/checks/core'
+import { parseCommand, runWithBestSight, type Surroundings, type Unanswered } from '@lvs/checks/runtime'
+import { exitCodes, type Signal } from '@lvs/plugin'
+import { asksFor, type Result, renderLine } from '@lvs/plugin/runner'
+import { admitCall, type Loaders } from './allowed.ts'
+import { splitCommand } from './forward.ts'
+import { sshCommandHelp, sshCommandOptions } from './options.ts'
+
+/**
+ * `lvs-checks ssh-command`: the forced command of a key. It starts no shell, and never runs as root by itself.
+ * @param unanswered from forwardToDoor(). The door is not asked again then
+ */
+export async function runSshCommand(
+  argv: readonly string[],
+  signal: Signal,
+  surroundings: Surroundings,
+  checks: Loaders,
+  unanswered?: Unanswered,
+): Promise<Result> {
+  if (asksFor(sshCommandOptions, argv, 'help'))
+    return { exitCode: exitCodes.UNKNOWN, stdout: sshCommandHelp() }
+  const parsed = parseCommand(sshCommandOptions, argv)
+  if (!parsed.ok) return refuse(parsed.problem)
+  try {
+    const words: string[] = splitCommand(process.env.SSH_ORIGINAL_COMMAND ?? '')
+    const admitted = await admitCall(words, parsed.values.allow, 'this key', checks, surroundings.probes)
+    process.env[sshVariable] = 'user'
+    if (unanswered === undefined)
+      return await runWithBestSight(admitted.check, admitted.argv, signal, surroundings)
+    const { runWithoutDoor } = await import('@lvs/checks/lazy/door-fallback')
+    return await runWithoutDoor(admitted.check, admitted.argv, signal, surroundings, unanswered)
+  } catch (error) {
+    if (error instanceof RangeError) return refuse(error.message)
+    throw error
+  }
+}
+
+function refuse(text: string): Result {
+  return { exitCode: exitCodes.UNKNOWN, stdout: renderLine(sshService, 'UNKNOWN', text) }
+}

@@ -1,0 +1,72 @@
+import { version } from '@lvs/checks/runtime'
+import { file, flag, type Kind, many, single, text } from '@lvs/plugin'
+import { renderSections } from '@lvs/plugin/runner'
+
+/** Directory servers have names such as `EXAMPLE\admin` and `admin@example.com`. */
+function user(example: string): Kind<string> {
+  const parse = (name: string) => (/^\w[\w.@\\-]{0,255}$/.test(name) ? name : undefined)
+  return { placeholder: 'USER', expected: 'the name of a user', example, parse }
+}
+
+const help = flag({ short: 'h', help: 'Print this help.' })
+
+/** The options of `lvs-checks ssh-setup`. */
+export const sshSetupOptions = {
+  site: single(file, { help: 'The site file of the cluster.' }),
+  run: flag({ help: 'Run the script instead of printing it.' }),
+  undo: flag({
+    help: 'Undo the setup on all hosts of the cluster, and on this host. Keep what another cluster needs.',
+    since: '0.11.0',
+  }),
+  'replace-key': flag({
+    help: 'Only replace the key, on all hosts that have it. That includes the other clusters of this host.',
+    since: '0.13.0',
+  }),
+  'no-door': flag({
+    help: 'Do not open the door. Without it, the agent only sees what every user sees.',
+    since: '0.12.0',
+  }),
+  login: single(user('root'), {
+    help: 'Log in as this user for the setup: root, or a user with sudo. Default: ssh.user, otherwise as for ssh.',
+  }),
+  owner: single(user('nagios'), {
+    help: 'User of the monitoring system, which gets the private key. Default: icinga, nagios or naemon.',
+  }),
+  help,
+} as const
+
+/** The options of `lvs-checks ssh-command`. */
+export const sshCommandOptions = {
+  allow: many(text('OPTION=VALUE', 'log=/var/log/vrrp.log'), {
+    help: 'Also allow this option of a check, with exactly this value. For a flag, give only its name. Repeatable.',
+  }),
+  help,
+} as const
+
+export function sshSetupHelp(): string {
+  return `${[
+    `lvs-checks ssh-setup ${version} - Set up a key for ssh that can only run the agent`,
+    '',
+    'Usage',
+    '  lvs-checks ssh-setup --site FILE',
+    '      Print a shell script for all directors and real servers. Change nothing.',
+    '  lvs-checks ssh-setup --site FILE --run',
+    '      Run it, as root on the monitoring host. It logs in with your own ssh.',
+    '  lvs-checks ssh-setup --site FILE --replace-key --run',
+    '      Replace the key. The checks keep working meanwhile.',
+    '  lvs-checks ssh-setup --site FILE --undo --run',
+    '      Undo it. Without --run, print that script.',
+    ...renderSections(sshSetupOptions, ''),
+  ].join('\n')}\n`
+}
+
+export function sshCommandHelp(): string {
+  return `${[
+    `lvs-checks ssh-command ${version} - Run only the agent for a key of ssh`,
+    '',
+    'Usage',
+    '  restrict,command="lvs-checks ssh-command" ssh-ed25519 AAAA...',
+    '      A line of authorized_keys. lvs-checks ssh-setup writes it.',
+    ...renderSections(sshCommandOptions, ''),
+  ].join('\n')}\n`
+}

@@ -1,0 +1,65 @@
+import { existsSync } from 'node:fs'
+import { fix } from '@lvs/checks/core'
+import type { Probes } from '@lvs/checks/probe'
+import { defaultsOf } from '@lvs/plugin/runner'
+import { type Director, nameDirectors, undescribed } from '#site/file/directors.ts'
+import { addTransport, readSiteFile } from '#site/file/read-cluster.ts'
+import type { Site } from '#site/file/site.ts'
+import { addSiteOptions } from '#site/file/site-options.ts'
+import { findOwnPort, locateHostKeys, setupFolder, setupUser } from '#site/file/ssh-login.ts'
+import { directorsOptions } from '#site/options/directors-options.ts'
+import { Refusal } from '#site/options/refusal.ts'
+import { listFolder, readText } from '../objects/publish/survey.ts'
+import { pendingHosts, writeTrialSite } from './own-keys.ts'
+import { listOtherSites, readHostList } from './plan-undo.ts'
+import type { KeyHolder, Replacement } from './script.ts'
+
+/**
+ * All clusters of this host share the key. Only the lists of root name their hosts: no director is asked.
+ * @throws Refusal
+ */
+export async function planReplacement(path: string, probes: Probes): Promise<Replacement> {
+  const own: Site = await readSiteFile(path, probes)
+  const sites = new Map<string, Site>()
+  for (const each of [path, ...(await listOtherSites(path, probes))]) {
+    // The hosts of a site file that is gone still have the key.
+    const site: Site = await readSiteFile(each, probes).catch(() => own)
+    for (const address of (await readHostList(each, probes)) ?? []) sites.getOrInsert(address, site)
+  }
+  const ending = `+${setupUser}`
+  for (const { name } of listFolder(setupFolder))
+    if (name.endsWith(ending)) sites.getOrInsert(name.slice(0, -ending.length), own)
+  if (sites.size === 0)
+    throw new Refusal('no host has a key of this monitoring host', [
+      fix('Run this command without --replace-key'),
+    ])
+  const hasBegun: boolean = existsSync(pendingHosts)
+  const addresses: string[] = hasBegun ? (readText(pendingHosts).match(/\S+/g) ?? []) : [...sites.keys()]
+  const holders: KeyHolder[] = addresses.map(address => describeHolder(address, sites.get(address) ?? own))
+  // One host may have two addresses. It must get the new key before it loses the old one.
+  return { hasBegun, holders: holders.toSorted((one, other) => Number(other.isSetUp) - Number(one.isSetUp)) }
+}
+
+function describeHolder(address: string, written: Site): KeyHolder {
+  const site: Site = addTransport(
+    written,
+    addSiteOptions({ ...defaultsOf(directorsOptions), ssh: true }, written),
+  )
+  const name: string =
+    listDirectors(site).find(each => each.address === address)?.name ??
+    Object.entries(site['real-servers']).find(([, addresses]) => addresses.includes(address))?.[0] ??
+    address
+  return {
+    name,
+    address,
+    site,
+    port: findOwnPort(name, site),
+    trialSite: writeTrialSite(name, site),
+    isSetUp: existsSync(locateHostKeys(address)),
+  }
+}
+
+/** The directors of a site file with their names and addresses. None of them is asked. */
+export function listDirectors(site: Site): Director[] {
+  return nameDirectors((site.directors ?? []).map(undescribed), new Set())
+}

@@ -1,0 +1,106 @@
+import { dirname, join, resolve } from 'node:path'
+import { fix } from '@lvs/checks/core'
+import { findRealPath, listParents, type Probes, readTextFile } from '@lvs/checks/probe'
+import { readSiteFile } from '#site/file/read-cluster.ts'
+import { siteFolder } from '#site/file/site-folder.ts'
+import { acceptsSetup, locateHostKeys, setupFolder } from '#site/file/ssh-login.ts'
+import { Refusal } from '#site/options/refusal.ts'
+import type { Target, Undo, UndoneHost } from './script.ts'
+
+/** The hosts of a site file, according to its directors. */
+export interface AskedCluster<Host = Pick<Target, 'address' | 'allowed'>> {
+  readonly targets: readonly Host[]
+  /** No director has described itself, so the real servers are unknown. */
+  readonly isIncomplete: boolean
+  /** The paths of keepalived.conf on the directors. */
+  readonly files: readonly string[]
+}
+
+type Ask = (site: string) => Promise<AskedCluster>
+type Need = NonNullable<UndoneHost['neededBy']>
+
+const listPrefix = 'hosts-of-'
+const fileLimit = 1_000_000
+const nameLimit = 100_000
+
+/** The setup lists the hosts of each site file, because a host may leave its cluster or belong to a second one. */
+export function locateHostList(site: string): string {
+  return `${setupFolder}/${listPrefix}${encodeURIComponent(findRealPath(resolve(site)))}`
+}
+
+/** The hosts that have the key for this site file, and the other clusters that still need some of them. */
+export async function planUndo(
+  site: string,
+  { targets, isIncomplete, files }: AskedCluster,
+  ask: Ask,
+  probes: Probes,
+): Promise<Pick<Undo, 'hosts' | 'folders' | 'isIncomplete'>> {
+  const listed = await readHostList(site, probes)
+  const current: string[] = targets.map(({ address }) => address)
+  const others: string[] = await listOtherSites(site, probes)
+  const needs: Need[] = (await Promise.all(others.map(each => listNeeds(each, ask, probes)))).flat()
+  const keys = new Map<string, string | undefined>()
+  for (const address of [...current, ...(listed ?? []), ...needs.map(each => each.address)])
+    keys.set(address, await readText(locateHostKeys(address), probes))
+  const former: string[] = (listed ?? []).filter(address => keys.get(address) !== undefined)
+  const hosts = [...new Set([...current, ...former])].map(address => {
+    // Two clusters may know one host by different addresses.
+    const same = needs.filter(each => keys.get(address) && keys.get(each.address) === keys.get(address))
+    return { address, neededBy: same.find(each => each.address === address) ?? same[0] }
+  })
+  const named = targets.flatMap(({ allowed }) => allowed.flatMap(each => /[=@](\/.*)/.exec(each)?.[1] ?? []))
+  return {
+    hosts,
+    folders: [...new Set([...files, ...named].flatMap(path => listParents(path)))].filter(
+      each => !/^\/etc(?:\/|$)/.test(each),
+    ),
+    isIncomplete: isIncomplete && listed === undefined,
+  }
+}
+
+/** Before version 0.11.0, the setup wrote no lists. So this also looks for site files in their usual places. */
+export async function listOtherSites(site: string, probes: Probes): Promise<string[]> {
+  const list = async (folder: string): Promise<readonly string[]> => {
+    const names = await probes.listFolder(folder, nameLimit)
+    return names.ok ? names.value : []
+  }
+  const paths: string[] = (await list(setupFolder))
+    .filter(name => name.startsWith(listPrefix) && !name.endsWith('.new'))
+    .map(name => decodeURIComponent(name.slice(listPrefix.length)))
+  for (const folder of [siteFolder, dirname(site)])
+    paths.push(...(await list(folder)).filter(name => /\.ya?ml$/.test(name)).map(name => join(folder, name)))
+  return [...new Set(paths.map(path => findRealPath(resolve(path))))].filter(
+    path => path !== findRealPath(resolve(site)),
+  )
+}
+
+async function listNeeds(site: string, ask: Ask, probes: Probes): Promise<Need[]> {
+  if (!(await probes.describeFile(site)).ok) return []
+  const addresses = (await readHostList(site, probes)) ?? (await askHosts(site, ask, probes))
+  return addresses.map(address => ({ site, address }))
+}
+
+/** @throws Refusal if this cluster uses the key, but its real servers are unknown */
+async function askHosts(site: string, ask: Ask, probes: Probes): Promise<readonly string[]> {
+  const read = await readSiteFile(site, probes).catch(error => {
+    if (!(error instanceof Refusal)) throw error
+  })
+  if (read?.transport !== 'ssh' || !acceptsSetup(read)) return []
+  const { targets, isIncomplete } = await ask(site)
+  const addresses: string[] = targets.map(({ address }) => address)
+  const files = await Promise.all(addresses.map(address => probes.describeFile(locateHostKeys(address))))
+  if (!files.some(({ ok }) => ok)) return []
+  if (!isIncomplete) return addresses
+  throw new Refusal(`${site} may need the same hosts, but none of its directors answers`, [
+    fix('Try again when one of them answers. If that cluster is gone, remove its site file'),
+  ])
+}
+
+export async function readHostList(site: string, probes: Probes): Promise<string[] | undefined> {
+  return (await readText(locateHostList(site), probes))?.split('\n').filter(line => line !== '')
+}
+
+async function readText(path: string, probes: Probes): Promise<string | undefined> {
+  const text = await readTextFile(path, fileLimit, probes)
+  return text.ok ? text.value : undefined
+}

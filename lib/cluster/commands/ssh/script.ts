@@ -1,0 +1,279 @@
+import { quoteWord, quoteWords } from '@lvs/plugin/text'
+import { listJumps } from '#look/jump-host.ts'
+import type { Site } from '#site/file/site.ts'
+import { locateHostKeys, setupFolder, setupUser } from '#site/file/ssh-login.ts'
+import { newKeySteps, oldKeySteps } from './authorized-keys.ts'
+import { describeNewKey, jumpAdvice, keyChanges, listHostChanges, ownChanges } from './changes.ts'
+import { setupSteps } from './host-steps.ts'
+import { newKeyFunctions, ownKeyFunctions, renderKeyRemoval, renderKeySteps } from './own-keys.ts'
+import { undoSteps } from './undo-steps.ts'
+
+/** A director or a real server that gets the key. */
+export interface Target {
+  readonly name: string
+  readonly isDirector: boolean
+  readonly address: string
+  /** Its own port of ssh. */
+  readonly port?: number | undefined
+  /** The text of a site file, for one login with its key. */
+  readonly trialSite: string
+  /** Values for --allow of `lvs-checks ssh-command`. */
+  readonly allowed: readonly string[]
+  /** The command lines of its checks. */
+  readonly calls: readonly (readonly string[])[]
+}
+
+interface Script {
+  /** The options of ssh for the login of the administrator. */
+  readonly login: readonly string[]
+  readonly targets: readonly Target[]
+  /** No director has described itself, so the real servers are unknown. */
+  readonly isIncomplete: boolean
+  /** The file that lists the hosts that were set up for this site file. */
+  readonly hostList: string
+}
+
+export interface Setup extends Script {
+  /** The user of the monitoring system. */
+  readonly owner: string
+  readonly opensDoor: boolean
+}
+
+export interface Undo extends Script {
+  readonly hosts: readonly UndoneHost[]
+  /** Folders with files that the checks read. */
+  readonly folders: readonly string[]
+}
+
+export interface UndoneHost {
+  readonly address: string
+  /** The site file of another cluster that needs this host, and the address that it uses. */
+  readonly neededBy?: { readonly site: string; readonly address: string } | undefined
+}
+
+/** A host that may have the old key. */
+export interface KeyHolder extends Pick<Target, 'name' | 'address' | 'port' | 'trialSite'> {
+  readonly site: Site
+  /** Otherwise its setup has failed halfway, and it needs no new key. */
+  readonly isSetUp: boolean
+}
+
+export interface Replacement {
+  readonly holders: readonly KeyHolder[]
+  /** An earlier run has made the new key. */
+  readonly hasBegun: boolean
+}
+
+/** A shell script for the monitoring host. It can run again at any time. */
+export function renderSetup({ owner, opensDoor, login, targets, isIncomplete, hostList }: Setup): string {
+  return `# Run this script as root on the monitoring host, or use --run. lvs-checks ssh-setup --undo undoes it.
+${renderComment([
+  ownChanges,
+  'The script logs in to each host at its end with your own ssh. There it makes these changes, and prints each one:',
+  ...listHostChanges(opensDoor),
+  `Then it logs in once with the key of ${owner}, and removes the old keys of this host there.`,
+])}
+${renderStart(login, listOwnLogins(login, targets), setupSteps)}
+${renderKeyGiving(owner)}
+
+${renderKeySteps(
+  hostList,
+  targets.map(({ address }) => address),
+)}
+shared=$(print_shared "$list")
+
+${targets.map(each => renderTarget(each, renderSettings(each, opensDoor))).join('\n')}
+end_replacement
+${renderEnd('The setup is incomplete', isIncomplete)}
+}
+`
+}
+
+/** The same for a new key on the hosts of all clusters. */
+export function renderReplacement(
+  { holders, hasBegun }: Replacement,
+  owner: string,
+  findLogin: (holder: KeyHolder) => string[],
+): string {
+  const logins = new Map(holders.map(each => [each.address, addPort(findLogin(each), each.port)]))
+  const renderHolder = (holder: KeyHolder): string =>
+    holder.isSetUp
+      ? renderTarget(holder, '')
+      : `remove_old_key ${quoteWord(holder.address)} "$(list_public_keys)"`
+  return `# Run this script as root on the monitoring host, or use --run. It replaces the key, and prints each change.
+# It logs in to each host at its end with your own ssh. All clusters of this host share the key.
+${renderComment([`${describeNewKey(hasBegun)}.`, ...keyChanges])}
+${renderStart([], logins, newKeySteps)}
+${renderKeyGiving(owner)}
+
+echo ${quoteWord(`${describeNewKey(hasBegun)}:`)}
+begin_replacement
+shared=
+${holders.map(renderHolder).join('\n')}
+rest=$(end_replacement)
+[ -z "$rest" ] || fail "$rest"
+${renderEnd('The key is not replaced everywhere', false)}
+${holders.some(({ site }) => listJumps(site).length > 0) ? `echo ${quoteWord(jumpAdvice)}` : ''}
+}
+`
+}
+
+/** The same for the way back. */
+export function renderUndo({ login, targets, hosts, folders, isIncomplete, hostList }: Undo): string {
+  return `# Run this script as root on the monitoring host, or use --run. It undoes lvs-checks ssh-setup, and prints each change.
+# It logs in to each host at its end with your own ssh, and removes the key of this host there.
+# If no other key remains, it also removes the permissions, the user ${setupUser}, and the packages that the setup has installed.
+# On this host, it removes the host keys. If no other host has the key, it removes ${setupFolder}.
+${renderStart(login, listOwnLogins(login, targets), undoSteps)}
+# undo HOST FILE: also removes the file with its host keys.
+undo() {
+  echo "$1:"
+  run_steps "$1" print_steps "ours='$(list_our_keys)'; "${quoteSettings(`set -- ${quoteWords(folders)}`)} '^undone$' || return 0
+  step="remove $2"; rm -f "$2"
+  settle_host "$1"
+}
+
+${hosts.map(renderUndone).join('\n')}
+${renderEnd('The setup is not undone everywhere', isIncomplete)}
+${renderKeyRemoval(hostList)}
+}
+`
+}
+
+function renderComment(lines: readonly string[]): string {
+  return lines.map(line => `# ${line}`).join('\n')
+}
+
+function renderKeyGiving(owner: string): string {
+  return `owner=${quoteWord(owner)}
+${newKeyFunctions}
+
+${renderPrinter('print_removal', oldKeySteps)}
+
+# remove_old_key HOST KEPT
+remove_old_key() {
+  if run_steps "$1" print_removal "ours='$(list_our_keys)' kept='$2'" '^removed$'; then settle_host "$1"; fi
+}
+
+# set_up HOST SETTINGS FILE SITE: after a login with the key, it writes the host keys to the file.
+set_up() {
+  echo "$1:"
+  run_steps "$1" print_steps "$(print_keys "$1") $shared $2" '^host key: ' || return 0
+  try_login "$1" "$4" || { fail "On $1, this step failed: $step"; return; }
+  write "$3" "$host_keys"
+  if printf '%s\\n' "$output" | grep -qx 'old key'; then remove_old_key "$1" "$(cat $key.pub)"; else settle_host "$1"; fi
+}`
+}
+
+function renderPrinter(name: string, steps: string): string {
+  return `${name}() {
+  printf '%s\\n' user=${setupUser} "$1"
+  cat <<'STEPS'
+${steps}
+STEPS
+}`
+}
+
+export const writeFunction: string = `# write FILE TEXT: keeps the old file if it has this text, or if the disk is full.
+write() {
+  step="write $1"
+  ! printf '%s\\n' "$2" | cmp -s - "$1" || return 0
+  echo "+ $step" >&2
+  printf '%s\\n' "$2" >"$1.new" || { rm -f "$1.new"; echo "Cannot write $1." >&2; exit 1; }
+  chmod 644 "$1.new"
+  mv "$1.new" "$1"
+}`
+
+function addPort(login: readonly string[], port: number | undefined): readonly string[] {
+  return port === undefined ? login : ['-p', `${port}`, ...login]
+}
+
+function listOwnLogins(login: readonly string[], targets: readonly Target[]): Map<string, readonly string[]> {
+  const withPort: Target[] = targets.filter(({ port }) => port !== undefined)
+  return new Map(withPort.map(({ address, port }) => [address, addPort(login, port)]))
+}
+
+/** @param ownLogins the options of ssh for the hosts that need other ones than `login` */
+function renderStart(
+  login: readonly string[],
+  ownLogins: ReadonlyMap<string, readonly string[]>,
+  steps: string,
+): string {
+  const renderCase = (pattern: string, words: readonly string[]): string =>
+    `    ${pattern}) ssh ${quoteWords(words)} -- "$@" ;;`
+  const cases: string[] = [...ownLogins].map(([address, words]) => renderCase(quoteWord(address), words))
+  return `{
+set -e; umask 022; PATH=$PATH:/usr/sbin:/sbin
+trap '[ $? = 0 ] || [ -z "$step" ] || echo "On this host, this step failed: $step" >&2' EXIT
+failures=
+fail() { failures=$(printf '%s\\n' "$failures" "$1"); }
+
+${renderPrinter('print_steps', steps)}
+
+log_in() {
+  case $1 in
+${[...cases, renderCase('*', login)].join('\n')}
+  esac
+}
+
+# run_steps HOST PRINTER SETTINGS PATTERN: runs the steps there as root. If all succeed, they print the pattern.
+run_steps() {
+  output=$("$2" "$3" | log_in "$1" ${quoteWord(`sh -c 'if [ $(id -u) = 0 ]; then sh; else sudo -n sh; fi'`)}) &&
+    printf '%s\\n' "$output" | grep -q "$4" && return
+  status=$?
+  reason=$(printf '%s\\n' "$output" | sed -n 's/.*failed step: //p' | tr -d '\\000-\\011\\013-\\037')
+  [ -n "$reason" ] || reason='log in. The login must be root, or have sudo without a password: see --login.'
+  [ $status != 255 ] || reason="$reason
+After refused logins, OpenSSH blocks this host for up to ten minutes. Then the log of that ssh server shows a penalty."
+  fail "On $1, this step failed: $reason"
+  return 1
+}
+
+${writeFunction}
+
+${ownKeyFunctions}
+`
+}
+
+function renderEnd(result: string, isIncomplete: boolean): string {
+  const unknown = `fail "No director has described itself, so the real servers are unknown. Run this command again."\n`
+  return `${isIncomplete ? unknown : ''}step=
+[ -z "$failures" ] || { printf '%s\\n' "${result}. Read the messages above.$failures" >&2; exit 1; }`
+}
+
+function renderUndone({ address, neededBy }: UndoneHost): string {
+  const hostKeys: string = quoteWord(locateHostKeys(address))
+  if (neededBy === undefined) return `undo ${quoteWord(address)} ${hostKeys}`
+  const remark = `echo ${quoteWord(`${address} stays as it is, because ${neededBy.site} needs it.`)}`
+  return neededBy.address === address ? remark : `${remark}; rm -f ${hostKeys}`
+}
+
+/** Double quotation marks keep the single ones inside readable. */
+function quoteSettings(settings: string): string {
+  return `"${settings.replace(/["$`\\]/g, '\\$&')}"`
+}
+
+/** For the command in authorized_keys. sshd reads \" as a quotation mark, and leaves all other backslashes to the shell. */
+export function spellAllowed(allowed: readonly string[]): string {
+  return allowed
+    .map(each => ` --allow ${quoteWord(each)}`)
+    .join('')
+    .replaceAll('"', '\\"')
+}
+
+function renderTarget(
+  { address, trialSite }: Pick<Target, 'address' | 'trialSite'>,
+  settings: string,
+): string {
+  return `set_up ${quoteWord(address)} ${quoteSettings(settings)} \\\n  ${quoteWords([locateHostKeys(address), trialSite])}`
+}
+
+/** The line before `setupSteps`. */
+export function renderSettings({ address, allowed, calls }: Target, opensDoor: boolean): string {
+  if (allowed.some(each => /[\0-\x1f\x7f]/.test(each)))
+    throw new RangeError(
+      `an option for ${address} contains a control character, which authorized_keys cannot contain`,
+    )
+  const options: string = allowed.map(each => spellAllowed([each])).join('\n')
+  return `door=${opensDoor ? 'yes' : 'no'} allow=${quoteWord(options)}; set -- ${quoteWords(calls.flat())}`
+}

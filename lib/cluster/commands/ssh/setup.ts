@@ -1,0 +1,215 @@
+import { spawnSync } from 'node:child_process'
+import { explainCommand, fix } from '@lvs/checks/core'
+import { failure, makeReadOnly, type Probes } from '@lvs/checks/probe'
+import { type Check, listRiskyOptions, parseCommand } from '@lvs/checks/runtime'
+import { type Deadline, exitCodes, type Signal, state, type Values } from '@lvs/plugin'
+import { asksFor, defaultsOf, type Result, renderText, startDeadline } from '@lvs/plugin/runner'
+import { joinWords } from '@lvs/plugin/text'
+import { findCluster } from '#look/find-cluster.ts'
+import type { DirectorSource } from '#site/file/directors.ts'
+import { readCluster, readSiteFile } from '#site/file/read-cluster.ts'
+import type { Site } from '#site/file/site.ts'
+import { acceptsSetup, findOwnPort, findSshUser, setupFolder, setupKey } from '#site/file/ssh-login.ts'
+import { type Checks, checkOf, wordsOf } from '#site/options/call.ts'
+import { directorsOptions } from '#site/options/directors-options.ts'
+import { Refusal } from '#site/options/refusal.ts'
+import { makePlan } from '#site/plan/make-plan.ts'
+import { validateCalls } from '../objects/validate-plan.ts'
+import { nameRequest } from './allowed.ts'
+import { sshSetupHelp, sshSetupOptions } from './options.ts'
+import { writeTrialSite } from './own-keys.ts'
+import { planReplacement } from './plan-replacement.ts'
+import { type AskedCluster, locateHostList, planUndo } from './plan-undo.ts'
+import { renderReplacement, renderSetup, renderUndo, type Target } from './script.ts'
+
+/** What the command needs from the program around it. */
+export interface SetupSurroundings {
+  readonly checks: readonly Check[]
+  readonly probes: Probes
+}
+
+const seconds = 60
+const usualOwners: readonly string[] = ['icinga', 'nagios', 'naemon']
+
+/** `lvs-checks ssh-setup`: prints a script that gives all hosts of a cluster the restricted key, or takes it away. */
+export async function runSshSetup(
+  words: readonly string[],
+  signal: Signal,
+  program: SetupSurroundings,
+): Promise<Result> {
+  if (asksFor(sshSetupOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: sshSetupHelp() }
+  using deadline = startDeadline(seconds, signal)
+  try {
+    const parsed = parseCommand(sshSetupOptions, words, 'site')
+    if (!parsed.ok) throw new Refusal(parsed.problem)
+    const work: string = nameWork(parsed.values)
+    const script: string = await writeScript(parsed.values, program, deadline)
+    return parsed.values.run ? runScript(script, work) : { exitCode: exitCodes.OK, stdout: script }
+  } catch (error) {
+    if (!(error instanceof Refusal || error instanceof RangeError)) throw error
+    const finding = state('UNKNOWN', error.message, {
+      actions: error instanceof Refusal ? error.hint : undefined,
+    })
+    const stderr: string = renderText(finding, {
+      explainCommand,
+      service: 'LVS SSH SETUP',
+      isWhole: true,
+      verbosity: 0,
+      colour: false,
+    })
+    // A shell may read the output, and must fail too.
+    return { exitCode: exitCodes.UNKNOWN, stdout: words.includes('--run') ? '' : '(exit 3)\n', stderr }
+  }
+}
+
+/** @throws Refusal */
+export function nameWork(given: Readonly<Record<'undo' | 'replace-key', boolean>>): string {
+  if (given.undo && given['replace-key']) throw new Refusal('use either --undo or --replace-key')
+  if (given.undo) return 'undo'
+  return given['replace-key'] ? 'replacement of the key' : 'setup'
+}
+
+/** ssh may ask on the terminal, so the script gets the environment of the user, and no time limit. */
+function runScript(script: string, work: string): Result {
+  const { status } = spawnSync('/bin/sh', { input: script, stdio: ['pipe', 'inherit', 'inherit'] })
+  if (status !== 0) return { exitCode: exitCodes.UNKNOWN, stdout: '' }
+  return { exitCode: exitCodes.OK, stdout: `The ${work} has ended without an error.\n` }
+}
+
+async function writeScript(
+  given: Values<typeof sshSetupOptions>,
+  program: SetupSurroundings,
+  deadline: Deadline,
+): Promise<string> {
+  if (given.site === undefined) throw new Refusal('the site file is missing: use --site FILE')
+  const probes: Probes = withoutMemory(program.probes)
+  const site: Site = await readSiteFile(given.site, probes)
+  if (!given.undo) refuseOwnKey(site)
+  if (given['replace-key'])
+    return renderReplacement(
+      await planReplacement(given.site, probes),
+      await chooseOwner(given.owner ?? (await findKeyOwner(probes, deadline)), probes, deadline),
+      holder => listLoginWords(holder.site, given.login),
+    )
+  const owner = given.undo ? undefined : await chooseOwner(given.owner, probes, deadline)
+  const ask = (path: string) => askCluster(path, given.login, { ...program, probes }, deadline)
+  const cluster: AskedCluster<Target> = await ask(given.site)
+  const common = {
+    ...cluster,
+    login: listLoginWords(site, given.login),
+    hostList: locateHostList(given.site),
+  }
+  if (owner !== undefined) return renderSetup({ ...common, owner, opensDoor: !given['no-door'] })
+  return renderUndo({
+    ...common,
+    ...(await planUndo(given.site, cluster, ask, probes)),
+  })
+}
+
+/** The monitoring system can write the last known descriptions. They must not choose the hosts and files for root. */
+export function withoutMemory(probes: Probes): Probes {
+  return {
+    ...probes,
+    store: makeReadOnly({
+      ...probes.store,
+      read: async () => failure('missing', 'only a new description counts'),
+    }),
+  }
+}
+
+/** @throws Refusal */
+export function refuseOwnKey(site: Site): void {
+  if (acceptsSetup(site)) return
+  throw new Refusal(
+    'the site file names your own key or forces a user, so the checks would not use a new key',
+    [fix('Remove ssh.key from the site file, and User from ssh.options')],
+  )
+}
+
+/** Asks the directors of a site file for all hosts that need the agent. */
+export async function askCluster(
+  path: string,
+  login: string | undefined,
+  { checks, probes }: SetupSurroundings,
+  deadline: Deadline,
+): Promise<AskedCluster<Target>> {
+  const asLogin: string[] = login === undefined ? [] : [`User=${login}`]
+  const options = { ...defaultsOf(directorsOptions), site: path, ssh: true }
+  const { site } = await readCluster(options, probes, deadline)
+  const ask = async (using: Probes): Promise<readonly DirectorSource[]> =>
+    (await findCluster({ ...options, 'ssh-option': asLogin }, { probes: using, deadline })).sources
+  let sources = await ask(probes)
+  // The restricted key only allows the options of the last setup, and only knows the host keys of that time.
+  if (countSilent(sources) > 0 && login === undefined && probes.runAsAdmin === undefined) {
+    const asAdmin = await ask(withoutRestrictedKey(probes))
+    if (countSilent(asAdmin) < countSilent(sources)) sources = asAdmin
+  }
+  return {
+    isIncomplete: sources.every(({ copy, description }) => (copy ?? description) === undefined),
+    targets: listTargets(sources, site, new Map(checks.map(each => [each.name, each]))),
+    files: sources.flatMap(({ description }) => description?.file ?? []),
+  }
+}
+
+function countSilent(sources: readonly DirectorSource[]): number {
+  return sources.filter(({ description }) => description === undefined).length
+}
+
+/** Hides the files of the setup, so that ssh uses the login of the administrator, as before the first setup. */
+function withoutRestrictedKey(probes: Probes): Probes {
+  return {
+    ...probes,
+    describeFile: async path =>
+      path.startsWith(`${setupFolder}/`) ? failure('missing', 'it is hidden') : probes.describeFile(path),
+  }
+}
+
+function listLoginWords(site: Site, given: string | undefined): string[] {
+  const login = given ?? findSshUser(site)
+  const settings: string[] = [
+    ...(login === undefined ? [] : [`User=${login}`]),
+    ...site.ssh.options,
+    ...(site.ssh.port === undefined ? [] : [`Port=${site.ssh.port}`]),
+    'ConnectTimeout=10',
+    'RemoteCommand=none',
+  ]
+  return ['-T', ...settings.flatMap(each => ['-o', each])]
+}
+
+async function findKeyOwner(probes: Probes, deadline: Deadline): Promise<string | undefined> {
+  const answer = await probes.command('stat', ['-c', '%U', setupKey], deadline)
+  return answer.ok && answer.value.exitCode === 0 ? answer.value.stdout.trim() : undefined
+}
+
+async function chooseOwner(given: string | undefined, probes: Probes, deadline: Deadline): Promise<string> {
+  const names: readonly string[] = given === undefined ? usualOwners : [given]
+  for (const name of names) {
+    const answer = await probes.command('id', ['-u', '--', name], deadline)
+    if (answer.ok && answer.value.exitCode === 0) return name
+  }
+  throw new Refusal(`the key needs an owner, but this host lacks these users: ${joinWords([...names])}`, [
+    fix('Install Nagios or Icinga 2 first, or use --owner USER'),
+  ])
+}
+
+export function listTargets(sources: readonly DirectorSource[], site: Site, checks: Checks): Target[] {
+  const plan = makePlan(sources, site)
+  validateCalls(plan, checks)
+  const servicesOf = Map.groupBy(plan.services, ({ host }) => host)
+  return plan.hosts.flatMap(({ name, kind, address, local }) => {
+    const calls = (servicesOf.get(name) ?? []).flatMap(({ call, command }) => (call && command ? call : []))
+    if (calls.length === 0) return []
+    const requests = (local?.requests ?? []).flatMap(({ agentCall: call }) =>
+      call ? nameRequest(wordsOf(call, checkOf(call, checks))) : [],
+    )
+    return {
+      name,
+      isDirector: kind === 'director',
+      address,
+      port: findOwnPort(name, site),
+      trialSite: writeTrialSite(name, site),
+      allowed: [...new Set(calls.flatMap(listRiskyOptions)), ...requests],
+      calls: calls.map(call => [call.check, ...wordsOf(call, checkOf(call, checks))]),
+    }
+  })
+}

@@ -1,0 +1,50 @@
+/** The caller of the door is little more than a start of Node.js. So it stays for the next look of serve (ADR 0021). */
+
+import { readSync } from 'node:fs'
+import { programService, stayWord } from '@lvs/checks/core'
+import type { Unanswered } from '@lvs/checks/runtime'
+import type { Signal } from '@lvs/plugin'
+import { printResult, type Result } from '@lvs/plugin/runner'
+import { forwardToDoor } from './forward.ts'
+
+/** Bytes. Linux allows a variable of 128 KiB. */
+const longestCommand: number = 130_000
+
+/**
+ * Like forwardToDoor(), but it also answers the further calls of serve. It returns for the last one, or ends the process.
+ * Each call gets a new reader, and the same limits of the key.
+ */
+export async function forwardCalls(
+  argv: readonly string[],
+  signal: Signal,
+): Promise<Result | Unanswered | undefined> {
+  let answer = await forwardToDoor(argv, signal)
+  while (answer && 'exitCode' in answer && process.env.SSH_ORIGINAL_COMMAND?.startsWith(`env ${stayWord} `)) {
+    printResult(
+      programService,
+      { ...answer, stdout: `${answer.stdout}\0${answer.exitCode}` },
+      Number.POSITIVE_INFINITY,
+    )
+    // The setup waits for each ssh-command before it ends a connection.
+    process.title = 'lvs-checks: for serve'
+    process.env.SSH_ORIGINAL_COMMAND = readCommand() ?? process.exit(0)
+    answer = await forwardToDoor(argv, signal)
+    // A check without the door runs in this process, which may be older than the package.
+    if (answer === undefined)
+      process.execve?.(process.execPath, [process.execPath, 'ssh-command', ...argv], process.env)
+    if (answer && 'problem' in answer) return { ...answer, hasStayed: true }
+  }
+  return answer
+}
+
+/** undefined at the end of the input, and for a command that is too long. serve sends one command at a time. */
+function readCommand(): string | undefined {
+  const bytes: Buffer = Buffer.allocUnsafe(longestCommand)
+  for (let size = 0, read = 1; read > 0 && size < longestCommand; ) {
+    read = readSync(0, bytes, size, longestCommand - size, null)
+    size += read
+    const end: number = bytes.subarray(0, size).indexOf(0)
+    if (end >= 0) return bytes.toString('utf8', 0, end)
+  }
+  return undefined
+}

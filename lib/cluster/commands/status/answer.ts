@@ -1,0 +1,160 @@
+import { basename } from 'node:path'
+import { fix } from '@lvs/checks/core'
+import type { Failure, Probes } from '@lvs/checks/probe'
+import { startDeadline, validateCommon } from '@lvs/plugin/runner'
+import { joinWords, plural, quoteWord } from '@lvs/plugin/text'
+import type { Loaders, Progress } from '#agent/run-check.ts'
+import { describeFailure } from '#agent/summarize.ts'
+import { gatherCluster } from '#gather.ts'
+import { makeFailedLook } from '#model/normalize/layout.ts'
+import { type ClusterOptions, namesCluster, validateCluster } from '#site/options/options.ts'
+import type { Snapshot } from '#wire/look.ts'
+import type { SavedLook } from '#wire/saved-look.ts'
+import { describeStranger } from './from.ts'
+import type { Monitor } from './history/find.ts'
+import { chooseSiteFiles, listSiteFiles, nameAfterFile } from './site-files.ts'
+
+export interface Asking extends Monitor {
+  readonly checks: Loaders
+  readonly progress?: Progress | undefined
+  readonly isForPage?: boolean | undefined
+  /** The run repeats, so each look goes into the history. Without an interval, a timer starts it. */
+  readonly recording?: { readonly interval: number | undefined } | undefined
+}
+
+/**
+ * Checks what the options name. If they name nothing: this host if it is a director or a real server, otherwise the clusters
+ * of all site files. Returns a sentence if the options are wrong.
+ */
+export async function takeLooks(
+  options: ClusterOptions,
+  signal: AbortSignal,
+  asking: Asking,
+): Promise<SavedLook | string> {
+  const isNamed = namesCluster(options) || options.call.length > 0
+  const found = isNamed ? undefined : await listSiteFiles(asking.siteFolder, asking.probes)
+  if (found === undefined || (found.ok && found.value.length === 0))
+    return askOne(options, [], signal, asking)
+  // These options have no meaning for a single host.
+  const isForSites = options.ssh || options.cluster !== undefined
+  if (!isForSites && (await hasOwnChecks(options, signal, asking)))
+    return askOne(options, found.ok ? [mentionSiteFiles(found.value)] : [], signal, asking)
+  if (!found.ok) return { look: describeUnreadable(found), others: [] }
+  const paths =
+    options.cluster === undefined
+      ? found.value
+      : await chooseSiteFiles(options.cluster, found.value, asking.probes)
+  return typeof paths === 'string' ? paths : askSites(paths, options, signal, asking)
+}
+
+async function askOne(
+  options: ClusterOptions,
+  remarks: readonly string[],
+  signal: AbortSignal,
+  asking: Asking,
+): Promise<SavedLook | string> {
+  const problem = validateCommon(options) ?? validateCluster(options)
+  if (problem !== undefined) return problem
+  return { look: await gather(options, signal, asking), remarks }
+}
+
+async function askSites(
+  paths: readonly string[],
+  options: ClusterOptions,
+  signal: AbortSignal,
+  asking: Asking,
+): Promise<SavedLook | string> {
+  const problem = validateCommon(options) ?? validateCluster({ ...options, site: paths[0] })
+  if (problem !== undefined) return problem
+  // Each cluster takes its own hosts from a list of downtimes, but would refuse the others in --planned.
+  const shared = { ...options, cluster: undefined, planned: [], downtimes: options.planned }
+  const all = await Promise.all(paths.map(site => gather({ ...shared, site }, signal, asking)))
+  const stranger = describeStranger(options, all)
+  if (stranger !== undefined) return stranger
+  const [look, ...others] = nameClusters(all, paths)
+  return look === undefined ? 'no site file is given' : { look, others }
+}
+
+/** A cluster is named after its file if it was not checked, or if another one has the same name. */
+function nameClusters(all: readonly Snapshot[], paths: readonly string[]): Snapshot[] {
+  const names = all.map(({ problem, layout }, at) =>
+    problem === undefined ? layout.name : nameAfterFile(paths[at] ?? ''),
+  )
+  return all.map((facts, at) => {
+    const usual = names[at] ?? ''
+    const name = names.indexOf(usual) === names.lastIndexOf(usual) ? usual : basename(paths[at] ?? '')
+    return { ...facts, layout: { ...facts.layout, name } }
+  })
+}
+
+async function hasOwnChecks(
+  { timeout }: ClusterOptions,
+  signal: AbortSignal,
+  { checks, probes }: Asking,
+): Promise<boolean> {
+  const { findOwnCalls } = await import('#agent/own-calls.ts')
+  const deadline = startDeadline(timeout, signal)
+  try {
+    return (await findOwnCalls({ checks, probes, deadline })).length > 0
+  } finally {
+    deadline.stop()
+  }
+}
+
+function mentionSiteFiles(paths: readonly string[]): string {
+  const files = `${plural(paths.length, 'the site file', 'the site files')} ${joinWords(paths)}`
+  return `this host also has ${files}; for a whole cluster: lvs-checks status --site ${quoteWord(paths[0])}`
+}
+
+function describeUnreadable({ text, kind, hint }: Failure): Snapshot {
+  const actions = kind === 'denied' ? [fix('Run this as root'), ...(hint ?? [])] : hint
+  return makeFailedLook('lvs', describeFailure(text, actions), Date.now())
+}
+
+async function gather(options: ClusterOptions, signal: AbortSignal, asking: Asking): Promise<Snapshot> {
+  const look = await gatherInTime(options, signal, asking)
+  const { recording, probes } = asking
+  if (recording === undefined || signal.aborted || !namesCluster(options)) return look
+  const { recordLook } = await import('#history.ts')
+  const pause = recording.interval ?? (await findPause(options, probes))
+  const { watchStore } = await import('#look/unstored.ts')
+  return watchStore(probes, false, async watched => {
+    await recordLook(look, options, watched, {
+      recorder: 'status',
+      interval: Math.max(pause, options.timeout),
+    })
+    return look
+  })
+}
+
+/** Seconds between the runs of the timer for the metrics. */
+async function findPause({ site }: ClusterOptions, probes: Probes): Promise<number> {
+  const usual = 60
+  if (site === undefined) return usual
+  const { readSiteFile } = await import('#site/file/read-cluster.ts')
+  return readSiteFile(site, probes).then(
+    ({ check }) => Math.max(usual, check.interval),
+    () => usual,
+  )
+}
+
+async function gatherInTime(
+  options: ClusterOptions,
+  signal: AbortSignal,
+  { checks, probes, progress, isForPage }: Asking,
+): Promise<Snapshot> {
+  const deadline = startDeadline(options.timeout, signal)
+  const began = deadline.today()
+  try {
+    const facts = await Promise.race([
+      gatherCluster(checks, options, probes, deadline, { progress, isForPage }),
+      deadline.overdue,
+    ])
+    const problem = describeFailure(`the checks did not finish within ${options.timeout} s`, [
+      fix('Use a larger -t'),
+    ])
+    return facts ?? makeFailedLook(options.cluster ?? 'lvs', problem, began, deadline.today())
+  } finally {
+    deadline.stop()
+  }
+}

@@ -1,0 +1,228 @@
+import { closeSync, fchownSync, openSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { programService } from '@lvs/checks/core'
+import { explainSystemError } from '@lvs/checks/probe'
+import { parseCommand } from '@lvs/checks/runtime'
+import { exitCodes } from '@lvs/plugin'
+import {
+  afterFailedWrite,
+  asksFor,
+  commonOptions,
+  defaultsOf,
+  describeUnwritten,
+  type Result,
+  renderLine,
+} from '@lvs/plugin/runner'
+import { codeOf, quote } from '@lvs/plugin/text'
+import { ignoreExpiring } from '#model/certificates.ts'
+import { joinMoment } from '#site/options/moment.ts'
+import {
+  type ClusterOptions,
+  clusterOptions,
+  type StatusOptions,
+  statusOptions,
+} from '#site/options/options.ts'
+import { expandWords } from '#site/options/typed-words.ts'
+import type { SavedLook } from '#wire/saved-look.ts'
+import { adviseSudo } from './advise-sudo.ts'
+import { type Asking, takeLooks } from './answer.ts'
+import { loadLooks, mentionMoment, spellRefusal } from './from.ts'
+import { statusHelp } from './help.ts'
+import { renderStatusJson, renderStatusMetrics } from './output/data.ts'
+import { makeAnswer, type StatusResult } from './output/status.ts'
+import { renderAnswer } from './output/text.ts'
+import { addRuns, makeBoard, type Runs } from './page/board.ts'
+import { renderPage } from './page/page.ts'
+import { withProgress } from './progress.ts'
+
+export interface CommandContext extends Asking {
+  /** Whether stdout is a terminal with colours. */
+  readonly colour: boolean
+}
+
+const clearScreen = '\x1b[H\x1b[2J'
+
+/** `lvs-checks status`: what is wrong with this host, this cluster, or all clusters of this monitoring host. */
+export async function runStatus(
+  words: readonly string[],
+  signal: AbortSignal,
+  program: CommandContext,
+): Promise<Result> {
+  if (asksFor(statusOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: statusHelp() }
+  const parsed = parseCommand(statusOptions, joinMoment(words), 'config')
+  if (!parsed.ok) return refuse(parsed.problem)
+  const values = await expandWords(parsed.values, program.probes)
+  const options: ClusterOptions = {
+    ...defaultsOf({ ...commonOptions, ...clusterOptions }),
+    ...values,
+    help: undefined,
+  }
+  const mistake = validatePast(values)
+  if (mistake !== undefined) return refuse(mistake)
+  if (values.history) {
+    const { showHistory } = await import('./history/list.ts')
+    return showHistory(values, options, program, Date.now()).then(
+      stdout => ({ exitCode: exitCodes.OK, stdout }),
+      error => refuse(spellRefusal(error)),
+    )
+  }
+  const isRepeated = values.every !== undefined || values.output === 'prometheus'
+  const recording = isRepeated ? { interval: values.every } : undefined
+  // A saved look may become a page later.
+  const isForPage = (values.html ?? values.save) !== undefined
+  const renderNextPage = startPages(values)
+  for (let isFirst = true; ; isFirst = false) {
+    const began = Date.now()
+    const found = await findLooks(values, options, signal, { ...program, isForPage, recording }, began)
+    if (signal.aborted) break
+    if (typeof found === 'string') return refuse(found)
+    const taken = { ...found, since: values.since ?? found.since }
+    const { looks, failure } = values.save === undefined ? { looks: taken } : await save(values.save, taken)
+    const answer = makeAnswer(
+      values.certificates === undefined
+        ? looks
+        : { ...looks, look: ignoreExpiring(looks.look), others: looks.others?.map(ignoreExpiring) },
+    )
+    const failed = (values.html && replaceFile(values.html, renderNextPage(answer, looks.since))) ?? failure
+    const result = addFailure(
+      mentionMoment(
+        { exitCode: exitCodes[answer.worst.state], stdout: render(answer, values, program) },
+        looks,
+        { ...values, colour: program.colour },
+        began,
+      ),
+      failed,
+      values,
+    )
+    // A disk that is full for a moment must not end a wall screen.
+    if (values.every === undefined || (failed !== undefined && isFirst))
+      return values.from === undefined ? adviseSudo(result, program.probes) : result
+    const error = await print(process.stdout, (program.colour ? clearScreen : '') + result.stdout)
+    if (error) {
+      const stderr = codeOf(error) === 'EPIPE' ? undefined : describeUnwritten(programService, error)
+      return { exitCode: afterFailedWrite(result.exitCode), stdout: '', stderr }
+    }
+    if (result.stderr !== undefined) await print(process.stderr, result.stderr)
+    const left = Math.max(0, values.every * 1000 - (Date.now() - began))
+    await sleep(left, undefined, { signal }).catch(() => undefined)
+    if (signal.aborted) break
+  }
+  return values.every === undefined
+    ? refuse('lvs-checks status was stopped before it finished')
+    : { exitCode: exitCodes.OK, stdout: '' }
+}
+
+/** Returns a sentence if the options or the file are wrong. */
+async function findLooks(
+  values: StatusOptions,
+  options: ClusterOptions,
+  signal: AbortSignal,
+  asking: Asking,
+  now: number,
+): Promise<SavedLook | string> {
+  return (
+    (await loadLooks(values, options, asking, now).catch(spellRefusal)) ??
+    withProgress(values.output, progress => takeLooks(options, signal, { ...asking, progress }))
+  )
+}
+
+function validatePast(values: StatusOptions): string | undefined {
+  if (values.at !== undefined && values.every !== undefined) return 'use only one of --at and --every'
+  const conflict = (['at', 'from', 'every', 'history'] as const).find(name => values[name])
+  const change = (['forget-sources', 'confirm-repair'] as const).find(name => values[name])
+  if (change && conflict) return `use only one of --${change} and --${conflict}`
+  if (!values.history) return undefined
+  if (values.output === 'prometheus') return '--history has no metrics: use --output text or json'
+  const other = (
+    ['at', 'from', 'every', 'html', 'save', 'call', 'planned', 'preference', 'leader-script'] as const
+  ).find(name => [values[name] ?? []].flat().length > 0)
+  return other && `use only one of --history and --${other}`
+}
+
+/** Returns the looks as --from will read them, so that both answers are the same. */
+async function save(path: string, taken: SavedLook): Promise<{ looks: SavedLook; failure?: string }> {
+  const { readSavedLook, writeSavedLook } = await import('#wire/saved-look.ts')
+  const text = writeSavedLook(taken)
+  const read = readSavedLook(text)
+  if (!read.ok) return { looks: taken, failure: `cannot write ${quote(path)}: ${read.text}` }
+  return { looks: read.value, failure: replaceFile(path, text, 'private') }
+}
+
+function render(
+  answer: StatusResult,
+  { output, verbose }: StatusOptions,
+  { colour }: CommandContext,
+): string {
+  const { worst, others } = answer
+  if (output === 'json') return renderStatusJson(worst, others)
+  if (output === 'prometheus') return renderStatusMetrics(worst, others)
+  return renderAnswer(answer, { colour, isVerbose: verbose > 0 })
+}
+
+/** Returns a function that renders the page of each run, with charts of the runs before it. */
+function startPages({ every, timeout }: StatusOptions): (answer: StatusResult, since?: number) => string {
+  let runs: Runs = new Map()
+  return ({ worst, others = [] }, since) => {
+    const boards = [makeBoard(worst, since), ...others.map(each => makeBoard(each, since))] as const
+    runs = addRuns(runs, boards)
+    return renderPage(
+      boards,
+      every === undefined ? undefined : { every, staleAfter: 2 * (every + timeout), runs },
+    )
+  }
+}
+
+/** Replaces the file at once, so that nobody reads half of it. Returns the problem, as a sentence. */
+function replaceFile(path: string, text: string, access?: 'private'): string | undefined {
+  const temporary = `${path}.${process.pid}.new`
+  try {
+    const old = statSync(path, { throwIfNoEntry: false })
+    if (old?.isFile() === false) return `cannot write ${quote(path)}: it is not a regular file`
+    const mode: number = access ? 0o600 : (old?.mode ?? 0o666) & 0o777
+    const descriptor: number = openSync(temporary, 'wx', mode)
+    try {
+      if (access) giveToCaller(descriptor)
+      writeFileSync(descriptor, text, { flush: true })
+    } finally {
+      closeSync(descriptor)
+    }
+    renameSync(temporary, path)
+    return undefined
+  } catch (error) {
+    try {
+      rmSync(temporary)
+    } catch {
+      // It was not created.
+    }
+    if (codeOf(error) === 'ENOENT') return `cannot write ${quote(path)}: its folder does not exist`
+    return explainSystemError(`cannot write ${quote(path)}`, error).text
+  }
+}
+
+/** After `sudo lvs-checks status --save`, the administrator must be able to pass the file on. */
+function giveToCaller(descriptor: number): void {
+  const caller: number = Number(process.env.SUDO_UID)
+  try {
+    if (process.getuid?.() === 0 && caller > 0) fchownSync(descriptor, caller, -1)
+  } catch {
+    // Some file systems have no owners. root keeps the file then.
+  }
+}
+
+/** Adds why a file was not written. JSON and metrics must stay readable for programs. */
+function addFailure(result: Result, failed: string | undefined, { output }: StatusOptions): Result {
+  if (failed === undefined) return result
+  const { stdout: line } = refuse(failed)
+  const texts = output === 'text' ? { stdout: result.stdout + line } : { stdout: result.stdout, stderr: line }
+  return { exitCode: afterFailedWrite(result.exitCode), ...texts }
+}
+
+/** Returns the error of a failed write. */
+function print(stream: NodeJS.WriteStream, text: string): Promise<Error | null | undefined> {
+  if (stream.listenerCount('error') === 0) stream.on('error', () => undefined)
+  return new Promise(resolve => stream.write(text, resolve))
+}
+
+function refuse(text: string): Result {
+  return { exitCode: exitCodes.UNKNOWN, stdout: renderLine('LVS STATUS', 'UNKNOWN', text) }
+}

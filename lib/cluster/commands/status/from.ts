@@ -1,0 +1,119 @@
+/** `--from` and `--at`: a saved look stands for the hosts. */
+
+import { formatTime } from '@lvs/checks/core'
+import { type Probes, readTextFile } from '@lvs/checks/probe'
+import { spellHint } from '@lvs/plugin'
+import type { Result } from '@lvs/plugin/runner'
+import { advise, quote } from '@lvs/plugin/text'
+import { findPlannedHosts } from '#look/planned-hosts.ts'
+import { formatSpan } from '#site/options/moment.ts'
+import type { ClusterOptions, StatusOptions } from '#site/options/options.ts'
+import { Refusal } from '#site/options/refusal.ts'
+import type { Snapshot } from '#wire/look.ts'
+import type { SavedLook } from '#wire/saved-look.ts'
+import type { Monitor } from './history/find.ts'
+
+const asking = [
+  'site',
+  'config',
+  'config-id',
+  'no-keepalived',
+  'ssh',
+  'ssh-option',
+  'check-nrpe',
+  'call',
+] as const
+
+export type Past = Pick<StatusOptions, 'from' | 'at'>
+
+/**
+ * The looks in a file or in the history, with the options that change their answer. undefined if the question is about the present.
+ * @throws Refusal
+ */
+export async function loadLooks(
+  { from, at }: Past,
+  options: ClusterOptions,
+  program: Monitor,
+  now: number,
+): Promise<SavedLook | undefined> {
+  if (from !== undefined && at !== undefined) throw new Refusal('use only one of --from and --at')
+  if (from !== undefined) return chooseLooks(await readLooks(from, options, program.probes), options)
+  if (at === undefined) return undefined
+  if (options.call.length > 0) throw new Refusal('--at asks no host: remove --call')
+  const { loadLooksAt } = await import('./history/at.ts')
+  return chooseLooks(await loadLooksAt(at, options, program, now), { ...options, cluster: undefined })
+}
+
+async function readLooks(path: string, options: ClusterOptions, probes: Probes): Promise<SavedLook> {
+  const needless = asking.find(name => [options[name] || []].flat().length > 0)
+  if (needless !== undefined)
+    throw new Refusal(
+      `--from asks no host: remove ${needless === 'config' ? 'the directors' : `--${needless}`}`,
+    )
+  // Not imported: the schema would slow down each other run.
+  const { readSavedLook, savedLookLimit } = await import('#wire/saved-look.ts')
+  const text = await readTextFile(path, savedLookLimit, probes)
+  if (!text.ok) throw new Refusal(`--from: ${text.text}`, text.hint)
+  const read = readSavedLook(text.value)
+  if (!read.ok) throw new Refusal(`cannot use ${quote(path)}: ${read.text}`, read.hint)
+  return read.value
+}
+
+function chooseLooks(saved: SavedLook, options: ClusterOptions): SavedLook {
+  const all = [saved.look, ...(saved.others ?? [])]
+  const chosen = all.filter(({ layout }) => layout.name === (options.cluster ?? layout.name))
+  const stranger = describeStranger(options, chosen)
+  const [look, ...others] = chosen.map(each => addOptions(each, options))
+  if (look === undefined) {
+    const names: string[] = all.map(({ layout }) => layout.name)
+    const advice = advise(options.cluster ?? '', names)
+    throw new Refusal(`--cluster: unknown cluster ${quote(options.cluster ?? '')}, ${advice}`)
+  }
+  if (stranger !== undefined) throw new Refusal(stranger)
+  return { ...saved, look, others: saved.others && others }
+}
+
+/** A person must not take a saved answer for the present one. With --from, programs get the same bytes as from the live run. */
+export function mentionMoment(
+  result: Result,
+  { look, others }: SavedLook,
+  { from, at, output, colour }: Past & { readonly output: string; readonly colour: boolean },
+  now: number,
+): Result {
+  const write = (time: string) => `This is the answer for ${time}. No host was asked.\n`
+  if (at === undefined)
+    return { ...result, stderr: from !== undefined && colour ? write(formatTime(look.ended)) : undefined }
+  if (output !== 'text') return result
+  const span = at(now)
+  const source = others || look.problem ? '' : `, from the look of ${formatTime(look.ended, span.from)}`
+  return { ...result, stdout: write(formatSpan(span) + source) + result.stdout }
+}
+
+function addOptions(
+  look: Snapshot,
+  { planned, preference, 'leader-script': scripts }: ClusterOptions,
+): Snapshot {
+  if (planned.length + preference.length + scripts.length === 0) return look
+  const found = findPlannedHosts({ planned: [], downtimes: [...(look.planned ?? []), ...planned] }, look)
+  const leaderScripts = [...(look.leaderScripts ?? []), ...scripts]
+  return { ...look, ...found, leaderScripts, preferences: [...(look.preferences ?? []), ...preference] }
+}
+
+/** A sentence about the first host of --planned that none of these looks has. */
+export function describeStranger(
+  { planned }: ClusterOptions,
+  looks: readonly Snapshot[],
+): string | undefined {
+  const lacks = (look: Snapshot, host: string): boolean =>
+    look.problem === undefined &&
+    findPlannedHosts({ planned: [host], downtimes: [] }, look).problem !== undefined
+  const stranger = planned.find(host => looks.every(look => lacks(look, host)))
+  if (stranger === undefined) return undefined
+  return `--planned: unknown host ${quote(stranger)}, lvs-checks status -v shows their names`
+}
+
+/** @throws any other error */
+export function spellRefusal(error: unknown): string {
+  if (!(error instanceof Refusal)) throw error
+  return [error.message, spellHint(error.hint)].filter(Boolean).join('. ')
+}

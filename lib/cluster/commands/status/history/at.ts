@@ -1,0 +1,164 @@
+/** `--at`: a look of the history stands for the hosts. */
+
+import { formatTime, type Hint, look as lookAt, orderBy } from '@lvs/checks/core'
+import { severity } from '@lvs/plugin'
+import { describeFailure } from '#agent/summarize.ts'
+import { makeFailedLook } from '#model/normalize/layout.ts'
+import { formatSpan, type Moment, type Span } from '#site/options/moment.ts'
+import type { ClusterOptions } from '#site/options/options.ts'
+import { Refusal } from '#site/options/refusal.ts'
+import { findGap, hasFault, type Period } from '#wire/history.ts'
+import type { Snapshot } from '#wire/look.ts'
+import type { SavedLook } from '#wire/saved-look.ts'
+import {
+  describeGap,
+  findEnd,
+  findRecorded,
+  type History,
+  type Monitor,
+  type RecordedCluster,
+  readLook,
+  writeCommandAt,
+} from './find.ts'
+
+interface PlacedPeriod {
+  readonly history: History
+  readonly period: Period
+  readonly before: Period | undefined
+  readonly after: Period | undefined
+}
+
+/** Milliseconds. A cluster without a look for so long is no longer monitored. */
+const retiredAfter: number = 7 * 86_400_000
+/** Milliseconds. The time of a mail, or the one that a person remembers, may differ so much from that of its fault. */
+const nearby: number = 3_600_000
+
+/**
+ * One look for each cluster. Its notes say from when it is.
+ * @throws Refusal
+ */
+export async function loadLooksAt(
+  moment: Moment,
+  options: ClusterOptions,
+  asking: Monitor,
+  now: number,
+): Promise<SavedLook> {
+  const span = moment(now)
+  if (span.from > now)
+    throw new Refusal(`--at: ${formatSpan(span)} is in the future, this host has ${formatTime(now)}`)
+  const { clusters, remarks } = await findRecorded(options, asking)
+  const found = clusters.map(cluster => ({ cluster, chosen: choosePeriod(cluster, span) }))
+  // A site file that has moved has a new history.
+  const covered = new Set(found.flatMap(({ cluster, chosen }) => (chosen ? cluster.name : [])))
+  const isRetired = ({ name, histories }: RecordedCluster) =>
+    covered.has(name) ||
+    (covered.size > 0 && histories.every(each => findEnd(each) < span.from - retiredAfter))
+  const looks: Snapshot[] = []
+  for (const { cluster, chosen } of found)
+    if (chosen !== undefined) looks.push(await explainLook(cluster, chosen, span))
+    else if (!isRetired(cluster)) looks.push(describeUncovered(cluster, span))
+  const [look, ...others] = looks
+  if (look === undefined) throw new Refusal('no history was found on this host')
+  return { look, others: others.length > 0 ? others : undefined, remarks }
+}
+
+function listPlaced({ histories }: RecordedCluster): PlacedPeriod[] {
+  return histories.flatMap(history =>
+    history.periods.map((period, at, all) => ({ history, period, before: all[at - 1], after: all[at + 1] })),
+  )
+}
+
+/** The worst period that may have lasted at that time. A verdict changes at some time between two looks. */
+function choosePeriod(cluster: RecordedCluster, { from, to }: Span): PlacedPeriod | undefined {
+  const all = listPlaced(cluster)
+  // --history names the second of a look.
+  const exact = all.filter(
+    ({ period }) => to - from <= 1000 && period.looks.some(({ time }) => time >= from && time < to),
+  )
+  const possible = all.filter(({ period, before, after }) => {
+    const start = before && !findGap(before, period) ? Math.min(before.end + 1, period.start) : period.start
+    const end = after && !findGap(period, after) ? Math.max(after.start - 1, period.end) : period.end
+    return start < to && end >= from
+  })
+  const rank = ({ state }: Period) => severity(state === 'PLANNED' ? 'advice' : state)
+  return (exact.length > 0 ? exact : possible).sort(
+    orderBy(
+      ({ period }) => rank(period),
+      ({ period }) => measureDistance(period, from),
+    ),
+  )[0]
+}
+
+function measureDistance({ start, end }: Period, time: number): number {
+  return Math.max(0, start - time, time - end)
+}
+
+async function explainLook(
+  cluster: RecordedCluster,
+  { history, period }: PlacedPeriod,
+  span: Span,
+): Promise<Snapshot> {
+  const look = await readLook(history, period, span.from)
+  const show = (time: number) => formatTime(time, span.from)
+  if (typeof look === 'string')
+    return describeMissing(cluster, span, `the look of ${formatTime(period.start)} is damaged: ${look}`, [])
+  const reach = hasFault(period) ? span.to - span.from : nearby
+  const [incident] = listPlaced(cluster)
+    .map(each => each.period)
+    .filter(
+      each => hasFault(each) && each.verdict !== period.verdict && measureDistance(each, span.from) < reach,
+    )
+    .sort(orderBy(each => measureDistance(each, span.from)))
+  const isRepeated = history.periods.some(
+    (each, at) =>
+      each.start < span.to && span.from <= (history.periods[at - 1]?.end ?? 0) && isSetBack(history, at),
+  )
+  const others = `. All looks from ${show(period.start)} to ${show(period.end)} had this verdict`
+  const notes = [
+    `this look is from ${formatTime(look.ended)}${period.end > period.start ? others : ''}`,
+    ...(isRepeated ? ['the clock of this host was set back, so this time has occurred twice'] : []),
+    ...(incident === undefined
+      ? []
+      : [
+          `the cluster ${hasFault(period) ? 'had another fault' : `was ${incident.state}`} at ${show(incident.start)}: ${writeCommandAt(cluster, incident.start)}`,
+        ]),
+  ]
+  const name = look.problem === undefined ? look.layout.name : cluster.name
+  return { ...look, layout: { ...look.layout, name }, notes: [...notes, ...(look.notes ?? [])] }
+}
+
+function isSetBack({ periods }: History, at: number): boolean {
+  const [before, period] = [periods[at - 1], periods[at]]
+  return before !== undefined && period !== undefined && findGap(before, period) === 'clock'
+}
+
+function describeUncovered(cluster: RecordedCluster, span: Span): Snapshot {
+  const all = listPlaced(cluster)
+  const [before] = all.filter(each => each.period.end < span.from).sort((a, b) => b.period.end - a.period.end)
+  const [after] = all
+    .filter(each => each.period.start >= span.to)
+    .sort((a, b) => a.period.start - b.period.start)
+  const gap = before?.after && findGap(before.period, before.after)
+  const isPruned = after !== undefined && after.period.number > 1
+  const reason =
+    before === undefined
+      ? isPruned
+        ? describeGap('removed')
+        : 'the history begins later'
+      : after === undefined
+        ? 'the history ends earlier'
+        : describeGap(gap ?? 'pause')
+  const offer = (side: string, time: number) =>
+    lookAt(
+      `See the nearest look ${side} it, of ${formatTime(time, span.from)}`,
+      writeCommandAt(cluster, time),
+    )
+  return describeMissing(cluster, span, `no look covers ${formatSpan(span)}: ${reason}`, [
+    ...(before ? [offer('before', before.period.end)] : []),
+    ...(after ? [offer('after', after.period.start)] : []),
+  ])
+}
+
+function describeMissing({ name }: RecordedCluster, { from }: Span, text: string, hint: Hint): Snapshot {
+  return makeFailedLook(name, describeFailure(text, hint), from)
+}

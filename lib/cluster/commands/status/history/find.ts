@@ -1,0 +1,170 @@
+/** Finds the histories that a question is about. The monitoring system has written them, so they are hostile input. */
+
+import { type Action, fix, groupAlike, namesOf, orderBy, sumOf, unique } from '@lvs/checks/core'
+import { listKeys, openStored, type Probes, type Store } from '@lvs/checks/probe'
+import { advise, formatSize, joinWords, quote } from '@lvs/plugin/text'
+import { nameHistory } from '#history.ts'
+import { nameCluster, writeCommandLine } from '#site/options/command-line.ts'
+import { writeMoment } from '#site/options/moment.ts'
+import { type ClusterOptions, namesCluster } from '#site/options/options.ts'
+import { Refusal } from '#site/options/refusal.ts'
+import { type Gap, historyLimits, listPeriods, type Period, type Recorder } from '#wire/history.ts'
+import type { Snapshot } from '#wire/look.ts'
+import { readSavedLook } from '#wire/saved-look.ts'
+import { listSiteFiles, nameAfterFile } from '../site-files.ts'
+
+/** The monitoring host. */
+export interface Monitor {
+  readonly probes: Probes
+  /** The folder with its site files. */
+  readonly siteFolder: string
+}
+
+/** The looks that one user has recorded in one way. */
+export interface History {
+  readonly recorder: Recorder
+  readonly periods: readonly Period[]
+  readonly store: Store
+}
+
+export interface RecordedCluster {
+  readonly name: string
+  readonly histories: readonly History[]
+  /** The words that choose it for `--at`. */
+  readonly naming: readonly string[]
+}
+
+export interface Recorded {
+  readonly clusters: readonly RecordedCluster[]
+  /** A sentence for each site file without a history. */
+  readonly remarks: readonly string[]
+}
+
+const mostHistories: number = 200
+
+const getHistory: Action = fix(
+  'To get one, generate the services again with lvs-checks objects, or keep this running',
+  'lvs-checks status --every 1m',
+)
+
+/** @throws Refusal */
+export async function findRecorded(
+  options: ClusterOptions,
+  { probes, siteFolder }: Monitor,
+): Promise<Recorded> {
+  const stores = [...(await probes.storesOfMonitoring()), probes.store]
+  const histories = (await Promise.all(stores.map(listHistories))).flat()
+  const byKey = Map.groupBy(
+    histories.sort((one, other) => findEnd(other) - findEnd(one)).slice(0, mostHistories),
+    ({ periods }) => periods[0]?.key ?? '',
+  )
+  if (byKey.size === 0)
+    throw new Refusal('no history was found on this host', [
+      fix(`Run this on the monitoring host${process.getuid?.() === 0 ? '' : ', as root'}`),
+      getHistory,
+    ])
+  const all: { key: string; name: string; histories: History[] }[] = []
+  const own = namesCluster(options) ? nameHistory(options) : undefined
+  for (const [key, histories] of byKey)
+    if (own === undefined || key === own || !byKey.has(own))
+      all.push({ key, histories, name: (await readName(histories)) ?? nameAfterKey(key) })
+  const names = unique(namesOf(all)).sort()
+  if (own !== undefined && !byKey.has(own))
+    throw new Refusal(
+      `no history was found for ${quote(options.site ?? options.config.join(' '), 300)}, only for ${joinWords(names)}`,
+      [fix('Use --cluster NAME instead'), getHistory],
+    )
+  const cluster = own === undefined ? options.cluster : undefined
+  const chosen = [
+    all.filter(({ name }) => name === (cluster ?? name)),
+    all.filter(({ key }) => nameAfterKey(key) === cluster),
+  ].find(({ length }) => length > 0)
+  if (chosen === undefined)
+    throw new Refusal(
+      `--cluster: no history was found for ${quote(cluster ?? '')}, ${advise(cluster ?? '', names)}`,
+    )
+
+  const files =
+    own === undefined && cluster === undefined ? await listSiteFiles(siteFolder, probes) : undefined
+  const unrecorded = (files?.ok ? files.value : []).filter(
+    site => !byKey.has(nameHistory({ ...options, site })) && !names.includes(nameAfterFile(site)),
+  )
+  const given = [...nameCluster(options), ...options['ssh-option'].map(each => `--ssh-option=${each}`)]
+  return {
+    clusters: chosen
+      .map(({ name, histories }) => ({
+        name,
+        histories,
+        naming: own !== undefined ? given : names.length > 1 ? ['--cluster', name] : [],
+      }))
+      .sort((one, other) => one.name.localeCompare(other.name, 'en')),
+    remarks: unrecorded.map(site => `no history was found for ${site}`),
+  }
+}
+
+async function listHistories(store: Store): Promise<History[]> {
+  const all: Period[] = listPeriods(await listKeys('history', '', { store }))
+  return groupAlike(all, each => `${each.key} ${each.recorder}`).map(periods => {
+    // Two runs at once may exceed the limits for a moment.
+    let bytes = 0
+    const beyond = periods.findLastIndex(({ looks }) => {
+      bytes += sumOf(looks, each => Math.min(each.bytes, historyLimits.look))
+      return bytes > 2 * historyLimits.bytes
+    })
+    const kept = periods.slice(beyond + 1).slice(-historyLimits.looks)
+    return { store, recorder: periods[0].recorder, periods: kept }
+  })
+}
+
+export function findEnd({ periods }: History): number {
+  return Math.max(0, ...periods.map(({ end }) => end))
+}
+
+function nameAfterKey(key: string): string {
+  return key.replace(/-\w+$/, '')
+}
+
+/** A look at an unreadable site file does not know the name of its cluster. */
+async function readName([history]: readonly History[]): Promise<string | undefined> {
+  if (history === undefined) return undefined
+  const newest = history.periods.toReversed()
+  const period = newest.find(({ state }) => state !== 'UNKNOWN') ?? newest[0]
+  const look = period && (await readLook(history, period, period.start))
+  return typeof look === 'object' && look.problem === undefined ? look.layout.name : undefined
+}
+
+/** The readable look of a period that is nearest to this time, or else what is wrong with its file. */
+export async function readLook(
+  { store }: History,
+  { looks }: Period,
+  time: number,
+): Promise<Snapshot | string> {
+  const problems: string[] = []
+  const nearest = looks.toSorted(orderBy(each => Math.abs(each.time - time)))
+  for (const { name, time: own } of nearest.slice(0, 2)) {
+    const text = await openStored('history', name, { store }).load()
+    const read =
+      text !== undefined
+        ? readSavedLook(text)
+        : {
+            ok: false as const,
+            text: `it is empty, unreadable, or longer than the limit of ${formatSize(historyLimits.look)}`,
+          }
+    if (read.ok && Math.floor(read.value.look.ended) === own) return read.value.look
+    problems.push(read.ok ? 'it contains the look of another time' : read.text)
+  }
+  return problems[0] ?? ''
+}
+
+export function describeGap(gap: Gap): string {
+  if (gap === 'removed')
+    return `the history was full (${historyLimits.looks} looks or ${formatSize(historyLimits.bytes)}), so the looks of this time were removed`
+  return gap === 'clock'
+    ? 'the clock of this host was set back'
+    : 'the monitoring did not run, or could not store its looks'
+}
+
+/** `lvs-checks status --at 2026-12-29T03:12:10` */
+export function writeCommandAt({ naming }: RecordedCluster, time: number): string {
+  return writeCommandLine('status', [...naming, '--at', writeMoment(time)])
+}

@@ -1,0 +1,113 @@
+import { version } from '@lvs/checks/runtime'
+import { exitCodes, spell, spellHint } from '@lvs/plugin'
+import { renderFacts, renderPrometheus } from '@lvs/plugin/runner'
+import type { StayReason } from '#diagnose/stay/reason.ts'
+import type { Cluster } from '#model/cluster.ts'
+import type { Entry } from '#model/evidence/evidence.ts'
+import type { Fault } from '#model/fault.ts'
+import { aboutOf, hostsOf, type Problem } from '#model/problem.ts'
+import { publishDifference } from '#model/settings/words.ts'
+import { families } from '#tell/metrics/families.ts'
+import { listClusterSamples } from '#tell/metrics/samples.ts'
+import { measureCluster } from '#tell/rates.ts'
+import { addOlderKeys } from '#wire/older-sightings.ts'
+import type { Status } from './status.ts'
+
+/** Everything as one JSON object. `facts` is enough to reach the same answer again. */
+export function renderStatusJson(worst: Status, others?: readonly Status[]): string {
+  return `${renderFacts({ ...describeStatus(worst), otherClusters: others?.map(describeStatus) })}\n`
+}
+
+function describeStatus(status: Status): object {
+  const { look, cluster, state, sentence, causes, planned, alarms, remarks, picture, timeline } = status
+  const describe = (problem: Problem) => {
+    const { rule, variant, state, host, peer, check, text, clients, values, actions } = problem
+    const words = { text: spell(text), hint: spellHint(actions) }
+    const about = aboutOf(problem)
+    return { rule, variant, state, host, peer, check, ...words, about, clients, values, actions }
+  }
+  const describeCause = (each: Fault) => {
+    const { sentence, lines, steps, details } = status.explain(each)
+    const { stay, inquiry } = details
+    return {
+      sentence,
+      explanation: lines,
+      state: each.state,
+      rule: each.cause.rule,
+      hosts: hostsOf(each.alike),
+      hurtsUsers: each.hurtsUsers,
+      clients: each.clients,
+      steps: steps.map(({ label, text, kind, command }) => ({ label, text, kind, command })),
+      stay: stay && { ...stay, reason: stay.reason && describeReason(stay.reason) },
+      suspects: inquiry?.suspects.map(publishDifference),
+      isWeak: inquiry?.isWeak || undefined,
+      statements: each.alike.map(describe),
+      consequences: each.consequences.map(one => ({ ...describe(one), isCertain: !each.uncertain.has(one) })),
+    }
+  }
+  return {
+    cluster: cluster.name,
+    version,
+    time: new Date(cluster.ended).toISOString(),
+    state,
+    exitCode: exitCodes[state],
+    sentence,
+    alarms,
+    causes: causes.map(describeCause),
+    planned: planned.map(describeCause),
+    remarks,
+    traffic: measureCluster(cluster),
+    evidence: publishEvidence(cluster),
+    picture,
+    timeline,
+    facts: addOlderKeys(look, cluster.sightings),
+  }
+}
+
+function publishEvidence({ evidence, services, vips }: Cluster): object {
+  const publish = ([name, entries]: readonly [string, readonly Entry[]]) => ({ name, entries })
+  return {
+    sources: evidence.sources,
+    vips: vips.map(({ address }) => publish([address, evidence.ofVip(address)])),
+    services: services.map(({ key }) => publish([key, evidence.ofService(key)])),
+    websites: [...evidence.websites].map(publish),
+    servers: [...evidence.listServers()].map(publish),
+  }
+}
+
+export function renderStatusMetrics(worst: Status, others: readonly Status[] = []): string {
+  const samples = [worst, ...others].flatMap(listClusterSamples)
+  return renderPrometheus(samples, families)
+}
+
+/** The JSON has its own names for the obstacles of the simulation: docs/reference/json.md lists them. */
+export function describeReason(reason: StayReason): {
+  readonly kind: string
+  readonly [key: string]: unknown
+} {
+  switch (reason.kind) {
+    case 'FAULT':
+    case 'stopped':
+    case 'host down':
+      return {
+        kind: 'standby-unable',
+        standby: reason.director,
+        role: reason.kind === 'host down' ? 'down' : reason.kind,
+      }
+    case 'preempt delay':
+      return { kind: 'preempt-delay', standby: reason.director, seconds: reason.seconds }
+    case 'tracker ignored':
+      return { kind: 'ignored', trackers: reason.trackers }
+    case 'weight':
+    case 'nopreempt': {
+      const { director: standby, holderPriority: master, priority: backup, failing, weight } = reason
+      const { trackers, instance, neededWeight, isForeseen } = reason
+      if (reason.kind === 'weight' && failing.length > 0)
+        return { kind: 'standby-fails-too', standby, trackers: failing }
+      const kind = reason.kind === 'weight' && weight === 0 ? 'group-member' : reason.kind
+      return { kind, standby, trackers, instance, master, backup, neededWeight, isForeseen }
+    }
+    default:
+      return reason
+  }
+}

@@ -1,0 +1,65 @@
+import { unique } from '@lvs/checks/core'
+import { severity } from '@lvs/plugin'
+import { makeCluster } from '#model/cluster.ts'
+import type { Fault } from '#model/fault.ts'
+import { describeProblem } from '#model/names.ts'
+import { problemsOf } from '#model/problem.ts'
+import { type Summary, summarizeCluster } from '#tell/summary.ts'
+import { type Line, listTexts, makeLines } from '#tell/words/budget.ts'
+import { makeTimeline, type Timeline } from '#tell/words/timeline.ts'
+import type { Snapshot } from '#wire/look.ts'
+import type { SavedLook } from '#wire/saved-look.ts'
+import { drawPicture, type Picture } from '../picture/picture.ts'
+
+/** The answer of `lvs-checks status`, for all its formats. */
+export interface Status extends Summary {
+  readonly look: Snapshot
+  /** undefined if nothing was checked, or no part of a cluster is known. */
+  readonly picture: Picture | undefined
+  readonly timeline: Timeline | undefined
+}
+
+/** What one run of `lvs-checks status` has found. */
+export interface StatusResult {
+  readonly worst: Status
+  /** The other clusters of a monitoring host, the worst first. undefined if the question was about one cluster or host. */
+  readonly others?: readonly Status[]
+}
+
+/** @param since seconds of the timeline */
+export function makeStatus(look: Snapshot, since?: number): Status {
+  const cluster = makeCluster(look)
+  const summary = summarizeCluster(cluster)
+  const isChecked = cluster.failure === undefined
+  const { directors, vips, services } = cluster
+  const hasParts = directors.length + vips.length + services.length > 0
+  return {
+    ...addNotes(summary, [
+      ...makeLines('gap', summary.unknowns),
+      ...makeLines(
+        'remark',
+        cluster.notes.map(note => `note: ${note}`),
+      ),
+    ]),
+    look,
+    picture: isChecked && hasParts ? drawPicture(summary) : undefined,
+    timeline: isChecked && since !== undefined ? makeTimeline(cluster, since) : undefined,
+  }
+}
+
+function addNotes<Whole extends Summary>(summary: Whole, more: readonly Line[]): Whole {
+  const notes: Line[] = [...summary.notes, ...more]
+  return { ...summary, notes, remarks: listTexts(notes) }
+}
+
+/** The sentences of the checks behind a cause, each once. */
+export function listEvidence(fault: Fault, { cluster }: Summary): string[] {
+  return unique(problemsOf(fault).map(each => describeProblem(each, cluster)))
+}
+
+export function makeAnswer({ look, others, remarks = [], since }: SavedLook): StatusResult {
+  const [first = makeStatus(look, since), ...rest] = [look, ...(others ?? [])]
+    .map(each => makeStatus(each, since))
+    .toSorted((one, other) => severity(one.state) - severity(other.state))
+  return { worst: addNotes(first, makeLines('notice', remarks)), others: others && rest }
+}

@@ -1,0 +1,174 @@
+import { cleanStep, isContinuation, longestFirstLine, paint, separateBrackets } from '@lvs/plugin/runner'
+import { clean, count } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import type { Fault } from '#model/fault.ts'
+import { describeProblem } from '#model/names.ts'
+import { fitLines, type Line, makeLines } from '#tell/words/budget.ts'
+import { listRateLines } from '#tell/words/rates.ts'
+import { listStepLines } from '#tell/words/steps.ts'
+import { describeRecent, describeUnprovenHarm } from '#tell/words/suspects.ts'
+import { formatMoment } from '#tell/words/timeline.ts'
+import { renderTerminal } from '../picture/terminal.ts'
+import { listEvidence, type Status, type StatusResult } from './status.ts'
+
+export interface TextStyle {
+  readonly colour: boolean
+  readonly isVerbose: boolean
+}
+
+const most = { causes: 3, follows: 2, moments: 30 }
+/** With the empty line that follows them, eight lines are above the picture. */
+const maxTopLines: number = 7
+const maxLinesOfFurtherFault: number = 5
+
+/** Among several clusters, a healthy one has no picture: it would push the faults off the screen. */
+export function renderAnswer({ worst, others = [] }: StatusResult, style: TextStyle): string {
+  const isBrief = ({ state }: Status): boolean => state === 'OK' && others.length > 0 && !style.isVerbose
+  return [worst, ...others]
+    .map(each => renderStatus(isBrief(each) ? { ...each, picture: undefined } : each, style))
+    .join('\n')
+}
+
+/** Sentences are not wrapped, so that commands can be pasted. */
+export function renderStatus(status: Status, style: TextStyle): string {
+  const { cluster, causes, picture } = status
+  const drawn: string[] =
+    picture === undefined ? [] : renderTerminal(picture, { ...style, faults: causes.length })
+  const blocks: string[][] = [
+    ...(style.isVerbose
+      ? [...renderAll(status, style), drawn]
+      : [renderTop(status, style), drawn, ...renderFurther(status, style)]),
+    style.isVerbose && picture !== undefined ? listRateLines(cluster).map(clean) : [],
+    renderTimeline(status, style).map(clean),
+  ]
+  return `${blocks.flatMap(lines => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n')}\n`
+}
+
+/** A single check alarms about these, so the reader may wonder why the cluster does not. */
+function listDismissed(cluster: Cluster): string[] {
+  return cluster.weighed.flatMap(each =>
+    each.state === 'OK' ? `no alarm: ${describeProblem(each, cluster)}` : [],
+  )
+}
+
+/** The first fault or the good news, and the remarks that have room. */
+function renderTop(status: Status, style: TextStyle): string[] {
+  const { causes, notes } = status
+  const [first, ...others] = causes
+  const lines: Line[] = [...listLines(first, status), ...notes]
+  const headline: string = renderHeadline(first, status, style)
+  const fit = (maxLines: number): string[] => renderFitting(lines, maxLines, findManual(first, status))
+  if (others.length === 0) return [headline, ...fit(maxTopLines - 1)]
+  const more: string = `${count(others.length, 'more fault')} below`
+  const plain: string = renderHeadline(first, status, { ...style, colour: false })
+  const end: string = ` (and ${more})`
+  const hasRoom: boolean =
+    plain.length + end.length <= longestFirstLine && !isContinuation(first && status.explain(first).lines[0])
+  return hasRoom
+    ? [separateBrackets(headline + end), ...fit(maxTopLines - 1)]
+    : [headline, ...fit(maxTopLines - 2), `see ${more}`]
+}
+
+function renderFurther(status: Status, style: TextStyle): string[][] {
+  const hidden: number = status.causes.length - most.causes
+  const blocks: string[][] = status.causes
+    .slice(1, most.causes)
+    .map(fault => [
+      renderHeadline(fault, status, style),
+      ...renderFitting(listLines(fault, status), maxLinesOfFurtherFault - 1, findManual(fault, status)),
+    ])
+  return hidden > 0 ? [...blocks, [`${count(hidden, 'more fault')}: use -v`]] : blocks
+}
+
+/** If lines are missing, the last one shows that. */
+function renderFitting(lines: readonly Line[], maxLines: number, manual: string | undefined): string[] {
+  const all: Line[] = fitLines(lines, lines.length)
+  const end: string[] = manual === undefined ? [] : [`more: ${manual}`]
+  if (all.length + end.length <= maxLines) return [...all.map(renderLine), ...end]
+  const kept: Line[] = fitLines(all, maxLines - 1)
+  const gaps: number = all.filter(each => each.kind === 'gap' && !kept.includes(each)).length
+  const without: string = gaps === 0 ? 'more: use -v' : `not checked: ${count(gaps, 'more thing')}: use -v`
+  return [...kept.map(renderLine), manual === undefined ? without : `more: use -v, or ${manual}`]
+}
+
+/** The blocks above the picture with `-v`. */
+function renderAll(status: Status, style: TextStyle): string[][] {
+  const { cluster, causes, notes } = status
+  const renderFault = (fault: Fault | undefined): string[] => {
+    const manual: string | undefined = findManual(fault, status)
+    // A host does not see that a change has cut it off, even if it has another fault.
+    const showsRecent: boolean = fault === undefined || (cluster.isOneHost && fault === causes[0])
+    const details: string[] = [
+      ...(showsRecent ? describeRecent(cluster).map(indent) : []),
+      ...(fault ? ['the checks report:', ...listEvidence(fault, status).map(indent)] : []),
+    ]
+    return [
+      renderHeadline(fault, status, style),
+      ...listLines(fault, status, true).map(renderLine),
+      ...(manual === undefined ? [] : [`more: ${manual}`]),
+      ...details.map(clean),
+    ]
+  }
+  const [first, ...others] = causes
+  return [...[first, ...others].map(renderFault), notes.map(renderLine), listDismissed(cluster).map(clean)]
+}
+
+function renderHeadline(fault: Fault | undefined, status: Status, style: TextStyle): string {
+  const { cluster, state, headline, causes, explain } = status
+  return fault === undefined || fault === causes[0]
+    ? `${clean(cluster.name)} is ${paint(state, style)}: ${clean(headline)}`
+    : `fault ${causes.indexOf(fault) + 1} is ${paint(fault.state, style)}: ${clean(explain(fault).sentence)}`
+}
+
+/** The lines below a headline. `-v` lists the consequences in full instead. */
+function listLines(fault: Fault | undefined, status: Status, isVerbose = false): Line[] {
+  const { cluster, causes, basis, explain } = status
+  const traffic: Line[] =
+    fault === causes[0]
+      ? [
+          ...makeLines(
+            'change',
+            describeUnprovenHarm(cluster, status.state === 'OK' && !isVerbose).map(indent),
+          ),
+          ...makeLines('evidence', basis.map(indent)),
+        ]
+      : []
+  if (fault === undefined) return traffic
+  const { body, steps, follows } = explain(fault)
+  const rest: number = follows.length - most.follows
+  const brief: readonly string[] = rest > 1 ? [...follows.slice(0, most.follows), `${rest} more`] : follows
+  return [
+    ...body.map(each => ({ ...each, text: indent(each.text) })),
+    ...traffic,
+    ...listStepLines(steps),
+    ...makeLines('remark', isVerbose || brief.length === 0 ? [] : [`follows from it: ${brief.join(' · ')}`]),
+  ]
+}
+
+/** The command that explains a fault. A weak suspect has none, because its remedy would mislead. */
+function findManual(fault: Fault | undefined, { explain }: Status): string | undefined {
+  if (fault === undefined || explain(fault).details.inquiry?.isWeak) return undefined
+  return clean(`lvs-checks explain ${fault.cause.rule}`)
+}
+
+function indent(text: string): string {
+  return `  ${text}`
+}
+
+/** Only a monitoring system takes a pipe for the start of perfdata, so a command keeps it. */
+function renderLine({ text, command }: Line): string {
+  return cleanStep(text, command)
+}
+
+function renderTimeline({ timeline, cluster }: Status, { isVerbose }: TextStyle): string[] {
+  if (timeline === undefined) return []
+  const { moments, remarks } = timeline
+  const shown = isVerbose ? moments : moments.slice(-most.moments)
+  const hidden = moments.length - shown.length
+  return [
+    moments.length === 0 ? 'no event is known within this time' : 'what has happened:',
+    ...(hidden === 0 ? [] : [`${count(hidden, 'earlier event')}: use -v`]),
+    ...shown.map(each => formatMoment(each, cluster.ended)),
+    ...remarks,
+  ]
+}

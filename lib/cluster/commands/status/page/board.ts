@@ -1,0 +1,131 @@
+import { pageHistory } from '#agent/run-check.ts'
+import { hasConfiguration } from '#model/cluster.ts'
+import type { Service } from '#model/parts.ts'
+import { type Forecast, listForecasts } from '#predict/outlook/forecasts.ts'
+import { listTables, type Table } from '#tell/measurements.ts'
+import { findVerdicts, type Verdict, type Verdicts } from '#tell/pager/verdicts.ts'
+import { measureCluster, type Rates } from '#tell/rates.ts'
+import type { Status } from '../output/status.ts'
+import { type FoldedService, fold, foldService } from '../picture/fold.ts'
+import type { Picture } from '../picture/picture.ts'
+import { hasWebsites } from '../picture/services.ts'
+
+/** All that the page shows about one cluster. */
+export interface Board {
+  readonly status: Status
+  readonly verdicts: Verdicts
+  readonly tables: readonly Table[]
+  /** What each single failure would do. Empty if this run cannot predict. */
+  readonly forecasts: readonly Forecast[]
+  readonly services: readonly FoldedService[]
+  /** Seconds of the time line. */
+  readonly since: number
+  /** The response time of the slowest service. */
+  readonly seconds: number | undefined
+  /** In the tables of the directors that get the clients, and of their own services. */
+  readonly connections: number | undefined
+  /** Those of real clients, as far as a source shows them. */
+  readonly requests: Rates | undefined
+}
+
+/** Cards on a wall screen. Those of a large cluster need more lines. */
+const room = {
+  services: 16,
+  ofLargeCluster: 12,
+  withWebsites: 6,
+  servers: 6,
+  allServers: 36,
+  websites: 12,
+  allWebsites: 18,
+}
+
+export function makeBoard(status: Status, since: number = pageHistory): Board {
+  const { cluster, picture } = status
+  const tables: Table[] = listTables(cluster)
+  const forecasts = hasConfiguration(cluster) && !cluster.isLate ? listForecasts(cluster) : []
+  const times = cluster.services.flatMap(({ responseSeconds }) => responseSeconds ?? [])
+  const counts = [
+    ...tables
+      .flatMap(({ isActive, servers }) => (isActive ? servers : []))
+      .flatMap(({ entries }) => entries ?? []),
+    ...cluster.directors.flatMap(({ sockets }) => sockets.flatMap(({ connections }) => connections ?? [])),
+  ]
+  return {
+    status,
+    verdicts: findVerdicts(status, forecasts),
+    tables,
+    forecasts,
+    services: picture === undefined ? [] : chooseServices(picture),
+    since,
+    seconds: times.length === 0 ? undefined : times.reduce((one, other) => Math.max(one, other)),
+    connections: counts.length === 0 ? undefined : counts.reduce((one, other) => one + other),
+    requests: measureCluster(cluster).requests,
+  }
+}
+
+export function findService(key: string, { cluster }: Status): Service | undefined {
+  return cluster.index.findServices(key).find(each => each.key === key)
+}
+
+/** If all services fit, and each has one pool, each keeps its place. Otherwise the broken ones come first. */
+function chooseServices(picture: Picture): FoldedService[] {
+  const servers = Math.max(room.servers, Math.floor(room.allServers / picture.services.length))
+  const detailed: number = picture.services.filter(hasWebsites).length
+  const websites = Math.max(room.websites, Math.floor(room.allWebsites / Math.max(1, detailed)))
+  const foldOne = (each: Picture['services'][number]) =>
+    foldService(each, 0, { servers, websites, besideTrouble: websites })
+  if (picture.services.length <= room.services && detailed === 0) return picture.services.map(foldOne)
+  const troubled = picture.services.filter(({ health }) => health === 'troubled')
+  const others = picture.services.filter(({ health }) => health !== 'troubled').slice(0, room.services)
+  // Two VIPs with the same fault have different traffic, so only a large cluster shows one card for both.
+  if (picture.services.length <= room.services && detailed <= room.withWebsites)
+    return [...troubled, ...others].map(foldOne)
+  const { services } = fold(picture, {
+    vips: 0,
+    servers: room.servers,
+    websites: room.websites,
+    besideTrouble: 6,
+    lines: 10 * room.services,
+  })
+  return [...services.filter(({ health }) => health === 'troubled'), ...others.map(foldOne)].slice(
+    0,
+    room.ofLargeCluster,
+  )
+}
+
+/** What the charts remember of one run. */
+export interface Run extends Pick<Board, 'seconds' | 'connections' | 'requests'> {
+  readonly time: number
+  readonly clients: Omit<Verdict, 'text'>
+  readonly reserve: Omit<Verdict, 'text'>
+  /** The response time of each service on the page, by its key. */
+  readonly services: ReadonlyMap<string, number | undefined>
+}
+
+/** By the name of a cluster, oldest first. */
+export type Runs = ReadonlyMap<string, readonly Run[]>
+
+export const mostRuns = 60
+
+/** Forgets old runs, and clusters that are gone. */
+export function addRuns(earlier: Runs, boards: readonly Board[]): Runs {
+  return new Map(
+    boards.map(board => {
+      const { name } = board.status.cluster
+      return [name, [...(earlier.get(name) ?? []), summarizeRun(board)].slice(-mostRuns)]
+    }),
+  )
+}
+
+function summarizeRun({ status, verdicts, services, seconds, connections, requests }: Board): Run {
+  const summarize = ({ text: _, ...rest }: Verdict) => rest
+  return {
+    time: status.cluster.ended,
+    clients: summarize(verdicts.clients),
+    reserve: summarize(verdicts.reserve),
+    seconds,
+    connections,
+    requests,
+    services: new Map(services.map(({ key }) => [key, findService(key, status)?.responseSeconds])),
+  }
+}

@@ -1,0 +1,139 @@
+/** The card of a service, with its websites and servers. */
+
+import { namesOf } from '@lvs/checks/core'
+import { listSome } from '@lvs/plugin/text'
+import type { Service } from '#model/parts.ts'
+import type { Rates } from '#tell/rates.ts'
+import { abbreviateRates } from '#tell/words/rates.ts'
+import { describeMark, describeRoute, type FoldedService, type FoldedWebsite } from '../picture/fold.ts'
+import type { FaultMark } from '../picture/marks.ts'
+import { describeServer, isNoteworthy, type ServerRow } from '../picture/services.ts'
+import { type Board, findService, type Run } from './board.ts'
+import { findFirstExpiry } from './certificates.ts'
+import { formatResponseTime } from './figures.ts'
+import { html, type Markup } from './markup.ts'
+import { drawIcon, drawLine } from './symbols.ts'
+
+const most = { largeCards: 6, shortName: 15, pools: 3 }
+
+export function hasLargeCards({ services }: Board): boolean {
+  return (
+    services.length <= most.largeCards &&
+    services.every(({ websites }) => websites.length === 0) &&
+    services.every(({ servers }) => servers.every(({ name }) => name.length <= most.shortName))
+  )
+}
+
+export function classOf(mark: FaultMark | undefined): string {
+  return mark === undefined ? '' : `${mark.state} ${mark.isCause ? 'cause' : 'effect'}`
+}
+
+export function renderMark(mark: FaultMark | undefined, { status }: Board): Markup | undefined {
+  return (
+    mark && html`<span class="mark">${drawIcon(mark.state)}${describeMark(mark, status.causes.length)}</span>`
+  )
+}
+
+function renderRates(rates: Rates | undefined): Markup | false {
+  const [text] = abbreviateRates(rates)
+  return text !== undefined && html`<small class="rates">${text}</small>`
+}
+
+export function renderService(service: FoldedService, board: Board, runs: readonly Run[]): Markup {
+  const { key, name, settings, mark, servers, moreServers, websites, moreWebsites, moreAlike } = service
+  const modelled = findService(key, board.status)
+  const responseSeconds = modelled?.responseSeconds
+  const expiry = modelled && findFirstExpiry([modelled], board.status.cluster)
+  const doubt =
+    modelled?.test === 'unconfirmed' ? 'not confirmed' : modelled?.test !== 'asked' && 'not checked'
+  const time = responseSeconds === undefined ? doubt : formatResponseTime(responseSeconds)
+  const local = listLocalHosts(modelled, board)
+  const notes = [
+    local.length > 0 && settings === '' ? 'runs on the directors' : settings,
+    expiry && `certificate: ${expiry.left}${expiry.place === name ? '' : ` (${expiry.place})`}`,
+  ].filter(Boolean)
+  // Shares can only be compared in cells of the same width.
+  const cell =
+    Math.max(0, ...servers.map(each => each.name.length)) +
+    (local.length > 0 ? 14 : hasLargeCards(board) ? 3.5 : 5)
+  const table = board.tables.find(each => each.service === key)
+  const busy = new Set(table?.servers.flatMap(each => (each.entries ? each.name : [])))
+  const chart = drawLine(runs.map(each => each.services.get(key)))
+  return html`<li class="${classOf(mark)}"><p><b>${name}</b><span class="time">${time}</span></p>
+<p>${renderMark(mark, board) ?? html`<small>${notes.join(' · ')}</small>${chart}`}</p>${renderRates(service.traffic)}
+${local.length > 0 && html`<ul class="servers" style="--cell:18ch">${local}</ul>`}
+${websites.length > 0 && html`<ul class="websites">${websites.map(each => renderWebsite(each, busy, board))}</ul>`}${moreWebsites.length > 0 && html`<small>${moreWebsites.join(' · ')}</small>`}
+<ul class="servers" style="--cell:${cell}ch">${servers.map(each => renderServer(each, busy.has(each.name), board))}</ul>${[moreServers, describeSharing(service, board), moreAlike].map(each => each !== undefined && html`<small>${each}</small>`)}</li>`
+}
+
+/** A proxy counts the requests of a pool for all its VIPs and ports together, so the reader must not add these cards. */
+function describeSharing({ key, websites }: FoldedService, { status }: Board): string | undefined {
+  const counted = new Set<Rates | undefined>(
+    websites.flatMap(({ pools }) => pools.flatMap(({ traffic }) => traffic ?? [])),
+  )
+  const others = (status.picture?.services ?? []).filter(
+    each =>
+      each.key !== key &&
+      each.websites.some(({ pools }) => pools.some(({ traffic }) => counted.has(traffic))),
+  )
+  const names: string[] = namesOf(others)
+  return names.length === 0 ? undefined : `the numbers of shared pools include ${listSome(names, 2)}`
+}
+
+function renderWebsite(
+  { title, pools, health, mark, traffic }: FoldedWebsite,
+  busy: ReadonlySet<string>,
+  board: Board,
+): Markup {
+  const broken = pools.filter(({ servers }) => servers.length > 0).slice(0, most.pools)
+  const routes: string = listSome(pools.filter(each => !broken.includes(each)).map(describeRoute), most.pools)
+  const tone = mark?.state ?? (health === 'troubled' ? 'WARNING' : undefined)
+  const renderPool = (pool: FoldedWebsite['pools'][number]): Markup => {
+    const cell: number = Math.max(0, ...pool.servers.map(({ name }) => name.length)) + 14
+    return html`<small>${describeRoute(pool)}</small><ul class="servers" style="--cell:${cell}ch">${pool.servers.map(each => renderServer(each, busy.has(each.name), board))}</ul>${pool.moreServers !== undefined && html`<small>${pool.moreServers}</small>`}`
+  }
+  return html`<li class="${tone ?? ''}" data-health="${health}"><p><b>${tone && drawIcon(tone)}${title}</b><small>${pools.length === 0 ? 'the proxy answers itself' : routes}</small></p>${renderRates(traffic)}${broken.map(renderPool)}</li>`
+}
+
+function renderServer(server: ServerRow, hasConnections: boolean, board: Board): Markup {
+  const { status } = board
+  const { name, weight, share, mark, traffic } = server
+  const state = describeServer(server)
+  const value =
+    (state === 'up' || state === 'in use') && share !== undefined
+      ? html`${share === 0 && hasConnections ? '<1' : share}&#8239;%`
+      : state
+  const title = [
+    weight === undefined ? [] : `weight ${weight}`,
+    abbreviateRates(traffic).slice(0, 1),
+    mark === undefined ? [] : describeMark(mark, status.causes.length),
+  ].flat()
+  const tone = mark?.state ?? (isNoteworthy(server) ? 'WARNING' : undefined)
+  // Many small tiles only show their numbers under the pointer.
+  const hasRoom: boolean = tone !== undefined || board.services.length <= most.largeCards
+  const quiet: string = server.state === 'up' ? '' : 'idle'
+  const look: string = tone === undefined ? quiet : `${tone} ${mark?.isCause ? 'cause' : 'effect'}`
+  return html`<li class="${look}" style="--share:${share ?? 0}%" title="${title.join(', ')}"><b>${tone && drawIcon(tone)}${name}</b> <span>${value}</span>${hasRoom && renderRates(traffic)}</li>`
+}
+
+/** The directors that run a service themselves, each with what its requests have shown. */
+function listLocalHosts(service: Service | undefined, { status: { cluster } }: Board): Markup[] {
+  if (service === undefined || service.scheduler !== undefined) return []
+  const own = cluster.problems.filter(({ services }) => services?.has(service))
+  return cluster.directors.map(({ name }) => {
+    const isHolder = cluster.findVip(service.vip).holders.includes(name)
+    const problem = own.find(({ host, clients, place, values }) =>
+      isHolder
+        ? place === 'service' && !service.answers.or(true) && clients.endsWith('fail')
+        : host === name && values.role === 'standby',
+    )
+    if (problem !== undefined)
+      return html`<li class="${problem.state} effect"><b>${drawIcon(problem.state)}${name}</b> <span>${isHolder ? 'fails' : 'not ready'}</span></li>`
+    if (isHolder)
+      return html`<li style="--share:100%"><b>${name}</b> <span>${service.test === 'asked' ? 'gets the clients' : 'has the VIP'}</span></li>`
+    const answers = service.answersOn(name).or(undefined)
+    if (answers === false)
+      return html`<li class="WARNING effect"><b>${drawIcon('WARNING')}${name}</b> <span>fails</span></li>`
+    return html`<li class="idle"><b>${name}</b> <span>${answers ? 'ready' : 'not tested'}</span></li>`
+  })
+}

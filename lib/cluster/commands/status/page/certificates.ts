@@ -1,0 +1,51 @@
+/** The days that the certificates have left. */
+
+import { orderBy } from '@lvs/checks/core'
+import { count } from '@lvs/plugin/text'
+import { dayMs } from '#model/certificates.ts'
+import type { Cluster } from '#model/cluster.ts'
+import { nameService } from '#model/names.ts'
+import type { Service } from '#model/parts.ts'
+
+export interface Expiry {
+  /** `20 days`, `expired` */
+  readonly left: string
+  /** `shop.example.com`, `192.0.2.10:443 on lb2` */
+  readonly place: string
+}
+
+/** The certificate that expires first: at the VIPs of these services, of their websites, or on one of their hosts. */
+export function findFirstExpiry(
+  services: readonly Service[],
+  { certificates, ended }: Cluster,
+): Expiry | undefined {
+  const byService = Map.groupBy(certificates, ({ service }) => service)
+  const all = services.flatMap(service => {
+    const name: string = nameService(service)
+    const seen = (byService.get(service.key) ?? []).flatMap(({ chain, host, website = name }) =>
+      chain === undefined ? [] : { end: chain.end, host, name: website },
+    )
+    // A request without thresholds only reports the end.
+    const end: number | undefined = service.certificateEnd
+    return end === undefined || seen.some(each => each.end === end)
+      ? seen
+      : [...seen, { end, host: undefined, name }]
+  })
+  // The host only matters if the VIP has another certificate.
+  const [first] = all.sort(
+    orderBy(
+      ({ end }) => end,
+      ({ host }) => host !== undefined,
+    ),
+  )
+  if (first === undefined) return undefined
+  return {
+    left: formatDays(Math.floor((first.end - ended) / dayMs)),
+    place: first.host === undefined ? first.name : `${first.name} on ${first.host}`,
+  }
+}
+
+function formatDays(days: number): string {
+  if (days < 0) return 'expired'
+  return days === 0 ? 'last day' : count(days, 'day')
+}

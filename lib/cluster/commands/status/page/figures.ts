@@ -1,0 +1,76 @@
+/** The four numbers that show that a healthy cluster is alive. */
+
+import { describeAge } from '@lvs/checks/core'
+import { count } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import { listTakeovers } from '#tell/measurements.ts'
+import { describeNoFailure, formatFailures, formatRate, formatWait } from '#tell/words/rates.ts'
+import type { Board, Run } from './board.ts'
+import { findFirstExpiry } from './certificates.ts'
+import { html, type Markup } from './markup.ts'
+import { drawLine } from './symbols.ts'
+
+export function renderFigures(board: Board, runs: readonly Run[]): Markup {
+  const { seconds, status } = board
+  const { cluster } = status
+  const nameOf = (key: string | undefined) => status.picture?.services.find(each => each.key === key)?.name
+  const timed = cluster.services.filter(({ responseSeconds }) => responseSeconds !== undefined)
+  const slowest = nameOf(timed.find(({ responseSeconds }) => responseSeconds === seconds)?.key)
+  const expiry = findFirstExpiry(cluster.services, cluster)
+  return html`<dl class="figures">${[
+    renderFigure(
+      timed.length > 1 ? 'Slowest answer' : 'Response time',
+      seconds === undefined ? undefined : formatResponseTime(seconds),
+      slowest ?? 'not measured',
+      drawLine(runs.map(each => each.seconds)),
+    ),
+    renderLoad(board, runs),
+    renderFigure('Certificate', expiry?.left, expiry?.place ?? 'none was checked'),
+    renderFailover(cluster),
+  ]}</dl>`
+}
+
+/** Requests show more than connections. */
+function renderLoad({ requests, connections }: Board, runs: readonly Run[]): Markup {
+  const rate: string | undefined = requests && formatRate(requests)
+  if (requests === undefined || rate === undefined)
+    return renderFigure(
+      'Connections',
+      connections?.toLocaleString('en'),
+      connections === undefined ? 'not measured' : 'through the VIPs',
+      drawLine(runs.map(each => each.connections)),
+    )
+  const notes = [
+    formatFailures(requests) ?? (requests.count > 0 && describeNoFailure(requests)),
+    formatWait(requests),
+    connections && count(connections, 'connection'),
+  ]
+  const chart = drawLine(runs.map(each => each.requests?.perSecond))
+  return renderFigure('Requests', rate, notes.filter(Boolean).join(', '), chart)
+}
+
+function renderFailover(cluster: Cluster): Markup {
+  const takeovers = listTakeovers(cluster)
+  const title = 'Last failover'
+  const last = takeovers.find(({ kind }) => kind === 'failover') ?? takeovers[0]
+  if (last === undefined) return renderFigure(title, undefined, 'unknown')
+  const age = describeAge((cluster.ended - last.time) / 1000)
+  if (last.kind === 'failover') return renderFigure(title, `${age} ago`, `to ${last.host}`)
+  if (last.kind === 'return') return renderFigure(title, undefined, `${last.host} has been MASTER for ${age}`)
+  const note = last.kind === 'start' ? `since ${last.host} started` : `or longer: the log begins there`
+  return renderFigure(title, `none in ${age}`, note)
+}
+
+function renderFigure(
+  title: string,
+  value: string | undefined,
+  note: string,
+  chart?: Markup | false,
+): Markup {
+  return html`<div><dt>${title}</dt><dd><b>${value ?? html`&ndash;`}</b>${chart}</dd><dd>${note}</dd></div>`
+}
+
+export function formatResponseTime(seconds: number): string {
+  const ms = seconds * 1000
+  return ms >= 999.5 ? `${seconds.toFixed(1)} s` : `${ms.toFixed(ms < 10 ? 1 : 0)} ms`
+}

@@ -1,0 +1,171 @@
+import { formatTime, orderBy, sumOf } from '@lvs/checks/core'
+import { version } from '@lvs/checks/runtime'
+import { severity } from '@lvs/plugin'
+import { count, shorten } from '@lvs/plugin/text'
+import type { Fault } from '#model/fault.ts'
+import type { Forecast } from '#predict/outlook/forecasts.ts'
+import { verdicts } from '../../what-if/output/verdict.ts'
+import { listEvidence, type Status } from '../output/status.ts'
+import type { Board, Run, Runs } from './board.ts'
+import { renderFigures } from './figures.ts'
+import { html, Markup } from './markup.ts'
+import { style } from './style.ts'
+import { drawIcon, type Tone } from './symbols.ts'
+import { renderTimeline } from './timeline.ts'
+import { renderDirectors, renderTraffic } from './traffic.ts'
+import { renderCause, renderStep, renderVerdicts } from './verdicts.ts'
+
+/** For a page that is written again and again. Times are seconds. */
+export interface Refresh {
+  readonly every: number
+  /** After this time, the next page is overdue. */
+  readonly staleAfter: number
+  readonly runs: Runs
+}
+
+/** Seconds for which a single page counts as the present. */
+const singlePageLife = 3_600
+/** Clusters on a wall screen. */
+const onScreen = { row: 4, all: 8 }
+const most = { rows: 7, characters: 160, causes: 20, evidence: 50 }
+/** The page loads nothing. */
+const policy = "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; img-src data:"
+
+/** One self-contained web page. `boards` begins with the worst cluster. */
+export function renderPage(boards: readonly [Board, ...Board[]], refresh?: Refresh): string {
+  const [{ status: worst }] = boards
+  const all = boards.map(({ status }) => status.cluster)
+  const ended = Math.max(...all.map(cluster => cluster.ended))
+  const checks = sumOf(all, ({ results }) => results.length)
+  const zone = /GMT[+-]\d{4}/.exec(new Date(ended).toTimeString())?.[0].replace('GMT', 'UTC')
+  const clock = html`<p class="clock">${count(checks, 'check')} at <b>${formatTime(ended, ended)}</b> <span class="age"></span></p>`
+  const runsOf = ({ status }: Board) => refresh?.runs.get(status.cluster.name) ?? []
+  const advice = refresh === undefined ? 'It shows one run' : 'lvs-checks status has not written it again'
+  return html`<!doctype html>
+<html lang="en" data-written="${ended}" data-limit="${refresh?.staleAfter ?? singlePageLife}">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta http-equiv="Content-Security-Policy" content="${policy}">
+${refresh && html`<meta http-equiv="refresh" content="${Math.ceil(refresh.every)}">`}
+<link rel="icon" href="data:,">
+<title>${worst.cluster.name} is ${worst.state}</title>
+<style>${style}</style>
+<body>
+<p class="stale" role="alert"><b>This page is out of date: <span class="age"></span>.</b> ${advice}. Its time is ${formatTime(ended)} ${zone}.</p>
+${refresh && html`<noscript><p class="stale">Without JavaScript, this page cannot show its age. Its time is ${formatTime(ended)} ${zone}.</p></noscript>`}
+${boards.length > 1 && html`<section class="screen"><header><h1>${count(boards.length, 'cluster')}</h1>${clock}</header><div class="overview ${boards.length > onScreen.row && 'many'}">${placeClusters(boards).map(each => renderSummary(each, boards.indexOf(each), runsOf(each)))}</div></section>`}
+${boards.map((each, at) => renderCluster(each, at, runsOf(each), boards.length === 1 && clock))}
+<footer>${formatTime(ended)} ${zone}, by lvs-checks ${version}</footer>
+<script>${showAge}${fitScreen}</script>
+</body>
+</html>
+`.text
+}
+
+/** If all clusters fit on a wall screen, a fault moves none of them. */
+function placeClusters(boards: readonly Board[]): readonly Board[] {
+  const nameOf = ({ status }: Board) => status.cluster.name
+  return boards.length > onScreen.all
+    ? boards
+    : boards.toSorted((one, other) => nameOf(one).localeCompare(nameOf(other), 'en', { numeric: true }))
+}
+
+function renderSummary(board: Board, at: number, runs: readonly Run[]): Markup {
+  const { cluster, picture } = board.status
+  return html`<article style="--rank:${at}"><h2><a href="#cluster-${at + 1}">${cluster.name}</a></h2>${renderVerdicts(board, runs)}${renderCause(board, 0)}${picture && html`${renderDirectors(board)}${renderFigures(board, runs)}`}</article>`
+}
+
+function renderCluster(board: Board, at: number, runs: readonly Run[], clock: Markup | false): Markup {
+  const { status } = board
+  const { cluster, picture } = status
+  return html`<article id="cluster-${at + 1}"><div class="${picture ? 'screen' : 'screen bare'}"><header><h1>${cluster.name}</h1>${clock}</header>
+<div class="top">${renderVerdicts(board, runs)}${renderCause(board)}</div>
+${picture && html`<div class="main">${renderTraffic(board, picture, runs)}<aside>${renderForecasts(board)}${renderTimeline(board, runs)}</aside></div>`}</div>
+${renderDetails(status)}</article>`
+}
+
+/** What would happen at each single failure, the worst first. */
+function renderForecasts({ status: { cluster }, forecasts, verdicts: { clients } }: Board): Markup {
+  const sorted = forecasts.toSorted(
+    orderBy(
+      ({ isAsNow }) => isAsNow,
+      ({ state }) => severity(state),
+    ),
+  )
+  const rest = sorted.slice(most.rows)
+  const sum = (some: readonly Forecast[]) => sumOf(some, ({ failures }) => failures)
+  const safe = sum(forecasts.filter(({ state }) => state === 'OK'))
+  const missing = cluster.isOneHost
+    ? 'One host alone does not show it: use --site FILE on the monitoring host'
+    : 'This run has made no prediction: use lvs-checks what-if'
+  const isBroken: boolean = clients.state === 'CRITICAL' || forecasts.some(({ isAsNow }) => isAsNow)
+  return html`<section class="forecasts"><h3>If one ${isBroken && 'more '}thing fails${forecasts.length > 0 && !isBroken && html`<span>${safe} of ${sum(forecasts)} are safe</span>`}</h3>
+${forecasts.length === 0 ? html`<p class="note">${missing}</p>` : html`<ul>${sorted.slice(0, most.rows).map(renderForecast)}</ul>`}
+${rest.length > 0 && html`<details><summary>${count(sum(rest), 'more failure')}</summary><ul>${rest.map(renderForecast)}</ul></details>`}</section>`
+}
+
+function renderForecast({ condition, state, result, isByDesign, isAsNow }: Forecast): Markup {
+  const tone: Tone = isAsNow ? 'neutral' : state
+  const verdict: string = isAsNow ? '' : `${verdicts[state]}${isByDesign ? ', by design' : ''}`
+  return html`<li class="${tone}">${drawIcon(tone)}<b>${condition}</b><span class="mark">${verdict}</span><small>${shorten(result, most.characters)}</small></li>`
+}
+
+/** The end of a cluster's page, for somebody who sits in front of it. */
+function renderDetails(status: Status): Markup | false {
+  const { causes, remarks } = status
+  const hidden = causes.length > most.causes ? [count(causes.length - most.causes, 'more fault')] : []
+  return (
+    causes.length + remarks.length > 0 &&
+    html`<section class="details"><h3>Details</h3>${causes.slice(0, most.causes).map((each, at) => renderFault(each, at + 1, status))}
+${[...hidden, ...remarks].map(each => html`<p class="note">${each}</p>`)}</section>`
+  )
+}
+
+function renderFault(cause: Fault, number: number, status: Status): Markup {
+  const { state } = cause
+  const { sentence, lines, steps, follows, details } = status.explain(cause)
+  const evidence = listEvidence(cause, status)
+  const rest = evidence.length - most.evidence
+  const listed = rest > 0 ? [...evidence.slice(0, most.evidence), `${rest} more`] : evidence
+  return html`<div class="${state}"><p><b>Fault ${number} is ${state}:</b> ${sentence}</p>
+${lines.map(each => html`<p>${each}</p>`)}
+${steps.map(step => html`<p><span>${step.label}:</span> ${renderStep(step)}</p>`)}
+${!details.inquiry?.isWeak && html`<p><span>why, and what not to do:</span> <code>lvs-checks explain ${cause.cause.rule}</code></p>`}
+${follows.length > 0 && html`<p><span>follows from it:</span> ${follows.join(' · ')}</p>`}
+${evidence.length > 1 && html`<details><summary>what the checks report</summary>${listed.map(each => html`<p>${each}</p>`)}</details>`}</div>`
+}
+
+/**
+ * Counts the age of the page, and takes away its green when it is too old. The clock of a wall screen may be behind. So the
+ * script also remembers when it first saw this page.
+ */
+const showAge = new Markup(`{
+const root = document.documentElement, { written, limit } = root.dataset, title = document.title
+let since = Math.min(written, Date.now())
+try {
+  const [known, seen] = (sessionStorage.getItem(location.pathname) || '').split(' ')
+  if (known === written) since = Math.min(since, seen)
+  sessionStorage.setItem(location.pathname, written + ' ' + since)
+} catch {}
+const show = () => {
+  const age = Math.floor((Date.now() - since) / 1000), isOld = age > limit
+  const [size, unit] = age < 120 ? [1, 's'] : age < 7200 ? [60, 'min'] : age < 172800 ? [3600, 'h'] : [86400, 'days']
+  for (const each of document.querySelectorAll('.age')) each.textContent = Math.floor(age / size) + ' ' + unit + ' old'
+  root.classList.toggle('old', isOld)
+  document.title = (isOld ? 'Out of date: ' : '') + title
+}
+show()
+setInterval(show, 1000)
+}`)
+
+/** Nobody scrolls a wall screen. So a page with long names or sentences gets smaller letters, down to 10 pixels. */
+const fitScreen = new Markup(`{
+const root = document.documentElement, screen = document.querySelector('.screen')
+const fit = () => {
+  root.style.fontSize = ''
+  let size = parseFloat(getComputedStyle(root).fontSize)
+  while (innerWidth >= 1100 && screen.offsetHeight > innerHeight + 1 && (size -= .5) >= 10) root.style.fontSize = size + 'px'
+}
+fit()
+addEventListener('resize', fit)
+}`)

@@ -1,0 +1,76 @@
+import { describeAge, formatTime, uniqueBy } from '@lvs/checks/core'
+import { count } from '@lvs/plugin/text'
+import { listStretches } from '#tell/words/stretches.ts'
+import { listEvents, type Moment, makeTimeline } from '#tell/words/timeline.ts'
+import type { Board, Run } from './board.ts'
+import { html, type Markup } from './markup.ts'
+
+/** On a wall screen, the events share their column with the forecasts. */
+const most = { lines: 15, charactersInLine: 48, listed: 200 }
+const leastShown = 3
+const leastMs = 180_000
+
+/** One lane for each director, and the events in words, the newest first. */
+export function renderTimeline(
+  { status: { cluster }, since, forecasts }: Board,
+  runs: readonly Run[],
+): Markup {
+  const { moments, remarks } = makeTimeline(cluster, since)
+  const earliest = cluster.began - since * 1000
+  const events = listEvents(cluster.directors).filter(({ time }) => time >= earliest)
+  const stretches = listStretches(cluster, earliest)
+  const changes = listChanges(runs).filter(({ time }) => time >= earliest)
+  // Short logs get the whole width.
+  const known = [...stretches.map(({ from }) => from), events[0]?.time ?? [], changes[0]?.time ?? []].flat()
+  const first = known.reduce((one, other) => Math.min(one, other), cluster.ended - leastMs)
+  const start = stretches.length === 0 ? earliest : Math.max(earliest, first)
+  const span = cluster.ended - start
+  const place = (time: number) => Math.min(100, Math.round((200 * (time - start)) / span) / 2)
+  const lanes = cluster.directors.map(({ name }) => {
+    const bands = stretches
+      .filter(({ host }) => host === name)
+      .map(({ from, to, isMaster }) => drawPart(isMaster ? 'master' : 'known', place(from), place(to)))
+    const marks = events.filter(({ host }) => host === name).map(({ time }) => drawPart('event', place(time)))
+    const distinct = uniqueBy([...bands, ...marks], ({ text }) => text)
+    return html`<span>${name}</span><div>${distinct}</div>`
+  })
+  const all = [...moments, ...changes].toSorted((one, other) => one.time - other.time).toReversed()
+  const list = (some: readonly Moment[]) =>
+    html`<ol>${some.map(({ time, text }) => html`<li><time>${formatTime(time, cluster.ended)}</time><span>${text}</span></li>`)}</ol>`
+  const shown = countFitting(all, most.lines - 2 * forecasts.length)
+  const rest = all.slice(shown)
+  const notes = remarks.map(each => html`<p class="note">${each}</p>`)
+  const hasAllLogs = cluster.directors.every(({ name }) => stretches.some(({ host }) => host === name))
+  const tick = (part: number) =>
+    html`<span>${formatTime(start + part * span, cluster.ended).slice(0, -3)}</span>`
+  return html`<section class="timeline"><h3>The last ${describeAge(start === earliest ? since : span / 1000)}<span><i class="master"></i> MASTER <i class="event"></i> event <i class="unknown"></i> unknown</span></h3>
+${lanes.length > 0 && html`<div class="lanes">${lanes}<p>${[0, 0.5, 1].map(tick)}</p></div>`}
+${all.length === 0 ? html`<p class="note">No event is known within this time</p>` : list(all.slice(0, shown))}
+${rest.length > 0 && html`<details><summary>${count(rest.length, 'earlier event')}</summary>${list(rest.slice(0, most.listed))}${rest.length > most.listed && html`<p class="note">${rest.length - most.listed} more: lvs-checks status --since ${since}s -v</p>`}</details>`}
+${hasAllLogs && notes.length > 1 ? html`<details><summary>${notes.length} remarks on the logs</summary>${notes}</details>` : notes}</section>`
+}
+
+function countFitting(moments: readonly Moment[], lines: number): number {
+  let used = 0
+  for (const [at, { text }] of moments.entries()) {
+    used += Math.ceil(text.length / most.charactersInLine)
+    if (used > lines && at >= leastShown) return at
+  }
+  return moments.length
+}
+
+/** Its ends are percent of the lane. */
+function drawPart(look: string, from: number, to?: number): Markup {
+  return html`<i class="${look}" style="left:${from}%${to !== undefined && `;width:${to - from}%`}"></i>`
+}
+
+/** No log shows what clients got, but the runs of --every do. */
+function listChanges(runs: readonly Run[]): Moment[] {
+  return runs.flatMap((run, at) =>
+    (['reserve', 'clients'] as const).flatMap(question => {
+      const before = runs[at - 1]?.[question].title
+      const { title } = run[question]
+      return before === undefined || before === title ? [] : { time: run.time, text: title }
+    }),
+  )
+}

@@ -1,0 +1,128 @@
+/** The way of the traffic, from the clients to the real servers. */
+
+import { namesOf, orderBy, unique } from '@lvs/checks/core'
+import { count, listSome } from '@lvs/plugin/text'
+import { nameKind } from '#model/trees.ts'
+import type { DirectorBox, Picture, VipGroup } from '../picture/picture.ts'
+import { isNoteworthy } from '../picture/services.ts'
+import type { Board, Run } from './board.ts'
+import { classOf, hasLargeCards, renderMark, renderService } from './cards.ts'
+import { renderFigures } from './figures.ts'
+import { html, type Markup } from './markup.ts'
+
+/** `row` and `tiles`: so many services, with so many real servers each, need only one row on a wall screen. */
+const most = { vipGroups: 3, addresses: 1, names: 8, row: 3, tiles: 4 }
+
+/** A line between two rows. Its ends are percent of the width. */
+interface Link {
+  readonly from: number
+  readonly to: number
+  readonly isUsed: boolean
+}
+
+export function renderTraffic(board: Board, picture: Picture, runs: readonly Run[]): Markup {
+  const { directors } = picture
+  const vips = picture.vips.slice(0, most.vipGroups)
+  const otherVips = picture.vips.slice(most.vipGroups).flatMap(({ addresses }) => addresses)
+  const toVips = vips.map((_, at) => ({ from: 50, to: centreOf(at, vips), isUsed: true }))
+  const toDirectors = directors.flatMap(({ name, isActive }, at): Link[] => {
+    const to = centreOf(at, directors)
+    const own = vips.flatMap(({ holders }, group) => (holders.includes(name) ? centreOf(group, vips) : []))
+    return own.length === 0
+      ? [{ from: 50, to, isUsed: isActive }]
+      : own.map(from => ({ from, to, isUsed: true }))
+  })
+  const toServices = directors.map(({ isActive }, at) => ({
+    from: centreOf(at, directors),
+    to: 50,
+    isUsed: isActive,
+  }))
+  const hasServices = board.services.length > 0
+  const isSparse =
+    board.services.length <= most.row &&
+    board.services.every(({ servers, websites }) => servers.length <= most.tiles && websites.length === 0)
+  return html`<section class="traffic ${isSparse && 'sparse'}" aria-label="The way of the traffic"><div class="upper"><div class="way">
+<p class="clients">Clients</p>${vips.length > 0 && html`${drawLinks(toVips, 'short')}<ul class="row vips">${vips.map(each => renderVips(each, board))}</ul>`}${otherVips.length > 0 && html`<p class="note">${count(otherVips.length, 'more VIP')}</p>`}
+${directors.length > 0 && html`${drawLinks(toDirectors)}${renderDirectors(board)}${hasServices && drawLinks(toServices)}`}
+</div>${renderFigures(board, runs)}</div>
+${hasServices && html`<div class="pool">${renderServices(board, runs)}<p class="note">${describeTotals(picture, board)}</p></div>`}</section>`
+}
+
+/** A card with websites is much higher than the others, so each kind has its own rows. A broken service comes first. */
+function renderServices(board: Board, runs: readonly Run[]): Markup[] {
+  const kinds = [...Map.groupBy(board.services, ({ websites }) => websites.length > 0)]
+  const ordered =
+    board.services[0]?.health === 'troubled'
+      ? kinds
+      : kinds.toSorted(([one], [other]) => Number(other) - Number(one))
+  return ordered.map(
+    ([hasWebsites, same]) =>
+      html`<ul class="services ${hasLargeCards(board) && 'few'} ${hasWebsites && 'trees'}">${same.map(each => renderService(each, board, runs))}</ul>`,
+  )
+}
+
+function centreOf(at: number, row: readonly unknown[]): number {
+  return Math.round((1000 * (at + 0.5)) / row.length) / 10
+}
+
+function drawLinks(links: readonly Link[], size = ''): Markup {
+  const paths = links
+    .toSorted(orderBy(({ isUsed }) => isUsed))
+    .map(
+      ({ from, to, isUsed }) =>
+        html`<path class="${isUsed ? 'used' : 'idle'}" d="M${from} 0C${from} 8 ${to} 2 ${to} 10"/>`,
+    )
+  return html`<svg class="links ${size}" viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden="true">${paths}</svg>`
+}
+
+function renderVips({ addresses, holder, mark }: VipGroup, board: Board): Markup {
+  return html`<li class="${classOf(mark)}"><span>VIP <b>${listSome(addresses, most.addresses)}</b> ${holder}</span>${renderMark(mark, board)}</li>`
+}
+
+export function renderDirectors(board: Board): Markup {
+  const directors = board.status.picture?.directors ?? []
+  const hasMixedRoles: boolean = directors.some(({ role }) => role.includes(','))
+  return html`<ul class="row directors ${hasMixedRoles && 'mixed'}">${directors.map(each => renderDirector(each, board))}</ul>`
+}
+
+function renderDirector({ name, role, isActive, mark }: DirectorBox, board: Board): Markup {
+  const instances = board.status.cluster.findDirector(name)?.instances.or([]) ?? []
+  const priorities = new Set(
+    instances.flatMap(({ standing }) => standing?.effectivePriority ?? standing?.priority ?? []),
+  )
+  const note =
+    priorities.size > 0 && html`<small>priority ${listSome([...priorities].map(String), 2)}</small>`
+  return html`<li class="${isActive ? 'active' : ''} ${classOf(mark)}" data-director="${name}"><span>${name}</span><b>${role}</b>${renderMark(mark, board) ?? note}</li>`
+}
+
+/** `500 services, 16 shown · 2000 real servers, 2 with problems: web7, web9` */
+function describeTotals({ services }: Picture, { services: shown, status: { cluster } }: Board): string {
+  const servers = services.flatMap(each => each.servers)
+  // The picture lacks the real servers of a service that is not in the table.
+  const configured = cluster.services.flatMap(each =>
+    each.servers.map(({ address }) => cluster.index.nameOf(address)),
+  )
+  const all = new Set([...configured, ...namesOf(servers)])
+  const broken = unique(servers.filter(isNoteworthy).map(({ name }) => name))
+  const troubled = services.filter(({ health }) => health === 'troubled').length
+  const websites = new Set(services.flatMap(each => each.websites.flatMap(({ names: [name] }) => name ?? [])))
+  const ofServices = [
+    count(services.length, 'service'),
+    troubled === 0 ? [] : `${troubled} with problems`,
+    shown.length >= services.length ? [] : `${shown.length} shown`,
+  ]
+  const ofServers = [
+    count(all.size, nameKind(cluster.trees)),
+    broken.length === 0 ? [] : `${broken.length} with problems: ${listSome(broken, most.names)}`,
+    cluster.skipped ? `${count(cluster.skipped, 'agent')} not asked` : [],
+  ]
+  const hasShares = servers.some(({ share }) => share !== undefined)
+  return [
+    ofServices,
+    ...(websites.size === 0 ? [] : [[count(websites.size, 'website')]]),
+    ...(all.size === 0 ? [] : [ofServers]),
+    ...(hasShares ? [['% is the share of connections']] : []),
+  ]
+    .map(parts => parts.flat().join(', '))
+    .join(' · ')
+}

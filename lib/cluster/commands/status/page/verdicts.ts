@@ -1,0 +1,52 @@
+/** The top of the page: two verdicts, the cause, and one thing to do. */
+
+import { formatTime } from '@lvs/checks/core'
+import { count, shorten } from '@lvs/plugin/text'
+import { type Cause, explainCause, identify } from '#tell/pager/causes.ts'
+import { describeStay } from '#tell/words/stay.ts'
+import type { NextStep } from '#tell/words/steps.ts'
+import { describeSuspect } from '#tell/words/suspects.ts'
+import type { Board, Run } from './board.ts'
+import { html, type Markup } from './markup.ts'
+import { drawBars, drawIcon, toneOf } from './symbols.ts'
+
+const most = { otherFaults: 2, characters: 240 }
+
+export function renderVerdicts({ verdicts, status }: Board, runs: readonly Run[]): Markup {
+  const tiles = (['clients', 'reserve'] as const).map(question => {
+    const verdict = verdicts[question]
+    const recent =
+      runs.length > 1 &&
+      html`<div class="recent"><span>${runs.length} runs since ${formatTime(runs[0]?.time ?? 0, status.cluster.ended)}</span>${drawBars(runs.map(each => toneOf(each[question])))}</div>`
+    return html`<div class="verdict ${toneOf(verdict)}" data-about="${question}" data-state="${verdict.state}">${drawIcon(toneOf(verdict))}<div><h2>${verdict.title}</h2><p>${verdict.text}</p></div>${recent}</div>`
+  })
+  return html`<div class="verdicts">${tiles}</div>`
+}
+
+/** @param listed the number of further faults that get a line */
+export function renderCause({ verdicts, status }: Board, listed: number = most.otherFaults): Markup {
+  const [first, ...others] = verdicts.causes
+  if (first === undefined)
+    return html`<p class="calm"><b>No fault.</b> ${[status.sentence, ...status.basis].join('. ')}</p>`
+  const describe = (cause: Cause): string => {
+    const { reason, details } = explainCause(cause, status)
+    const { stay, inquiry } = details
+    const lead = inquiry?.isLead ? inquiry.suspects.slice(0, 1) : []
+    const changes: string[] = lead.map(each => describeSuspect(each, status.cluster))
+    return shorten([reason[0], ...changes, ...describeStay(stay)].join('. '), most.characters)
+  }
+  const [step] = explainCause(first, status).steps
+  const noun = status.causes.length === 0 ? 'Weakness' : 'Fault'
+  const rest = others.length - listed
+  const title = others.length > 0 ? `${noun} 1 of ${others.length + 1}` : noun === 'Fault' ? 'Cause' : noun
+  return html`<div class="trouble ${first.state}"><div><h3>${title}</h3><p>${describe(first)}</p></div>
+<div><h3>${step?.label ?? 'look next'}</h3><p>${step ? renderStep(step) : html`<code>lvs-checks explain ${identify(first).rule}</code>`}</p></div>${
+    listed > 0 &&
+    others.length > 0 &&
+    html`<ul>${others.slice(0, listed).map((each, at) => html`<li class="${each.state}">${drawIcon(each.state)}<b>${noun} ${at + 2}</b> ${describe(each)}</li>`)}${rest > 0 && html`<li>and ${count(rest, 'more fault')}, in the details below</li>`}</ul>`
+  }</div>`
+}
+
+export function renderStep({ lead, command = '' }: NextStep): Markup {
+  return html`${lead}${command !== '' && html`<code>${command}</code>`}`
+}

@@ -1,0 +1,217 @@
+import { groupAlike, namesOf, orderBy, sumOf } from '@lvs/checks/core'
+import { severity } from '@lvs/plugin'
+import { count, joinWords, plural } from '@lvs/plugin/text'
+import { sumRates } from '#tell/rates.ts'
+import type { FaultMark } from './marks.ts'
+import type { Picture } from './picture.ts'
+import {
+  describePool,
+  describeServer,
+  type Health,
+  hasWebsites,
+  isNoteworthy,
+  type PoolRow,
+  type ServerRow,
+  type ServiceRow,
+  type WebsiteRow,
+} from './services.ts'
+
+/** A picture that fits its medium. Each `more` is a sentence about what was left out. */
+export interface FoldedPicture extends Pick<Picture, 'vips' | 'directors'> {
+  readonly moreVips: string | undefined
+  readonly services: readonly FoldedService[]
+  readonly moreServices: readonly string[]
+}
+
+export interface FoldedService extends Omit<ServiceRow, 'websites'> {
+  /** Empty for a service with one pool for all clients. Otherwise `servers` is empty. */
+  readonly websites: readonly FoldedWebsite[]
+  readonly moreWebsites: readonly string[]
+  readonly moreServers: string | undefined
+  /** Other services with the same trouble. */
+  readonly moreAlike: string | undefined
+}
+
+/** Websites with the same pools. */
+export interface FoldedWebsite extends Omit<WebsiteRow, 'names' | 'pools'> {
+  /** `shop.example.com and 2 more`, `other names` */
+  readonly title: string
+  /** Only a pool with a problem shows its servers. */
+  readonly pools: readonly (PoolRow & {
+    readonly summary: string
+    readonly moreServers: string | undefined
+  })[]
+}
+
+interface RoomOfService {
+  /** Servers of one pool, and websites of one service. */
+  readonly servers: number
+  readonly websites: number
+  /** The healthy websites that may stand beside a broken one. */
+  readonly besideTrouble: number
+}
+
+export interface Room extends RoomOfService {
+  readonly vips: number
+  /** Lines for all services. */
+  readonly lines: number
+}
+
+/** Folds what is equal, and what is well. */
+export function fold({ vips, directors, services }: Picture, room: Room): FoldedPicture {
+  const byHealth = Object.groupBy(services, ({ health }) => health)
+  const { troubled = [], well = [], 'not checked': unchecked = [] } = byHealth
+  const sorted = groupAlike(troubled, describeTrouble).toSorted((one, other) => rankOf(one) - rankOf(other))
+  // Each of the first faults has its place in the picture, however many services the ones before it affect.
+  const leading = new Set([1, 2, 3].map(fault => sorted.find(group => faultsOf(group).includes(fault))))
+  const groups = sorted.toSorted(orderBy(each => !leading.has(each)))
+  // Beside a fault, healthy services would only distract.
+  const quiet = troubled.length > 0 ? [] : [...well, ...unchecked].map((each): [ServiceRow] => [each])
+  const shown: FoldedService[] = []
+  const listed = new Set<ServiceRow>()
+  let lines = 0
+  for (const group of [...groups, ...quiet]) {
+    const folded = foldService(group[0], group.length - 1, room)
+    lines += countLines(folded)
+    if (lines > room.lines && shown.length > 0 && !leading.has(group)) break
+    shown.push(folded)
+    for (const each of group) listed.add(each)
+  }
+  const rest = services.filter(each => !listed.has(each))
+  const otherVips = sumOf(vips.slice(room.vips), ({ addresses }) => addresses.length)
+  return {
+    vips: vips.slice(0, room.vips),
+    moreVips: otherVips === 0 ? undefined : count(otherVips, 'more VIP'),
+    directors,
+    services: shown,
+    moreServices: describeRest(rest, 'service', ['troubled', 'well', 'not checked']),
+  }
+}
+
+/** One sentence for each health that some of these rows have, in the given order. */
+function describeRest(
+  rows: readonly Pick<ServiceRow, 'health'>[],
+  noun: string,
+  order: readonly Health[],
+): string[] {
+  return order.flatMap(health => {
+    const { length } = rows.filter(each => each.health === health)
+    const words = {
+      troubled: plural(length, 'with a problem', 'with problems'),
+      well: plural(length, 'well', 'all well'),
+      'not checked': health,
+    }
+    return length === 0 ? [] : `${count(length, `more ${noun}`)}, ${words[health]}`
+  })
+}
+
+function countLines({ servers, moreServers, moreAlike, websites, moreWebsites }: FoldedService): number {
+  const below = websites.flatMap(({ pools }) =>
+    pools.flatMap(each => [...each.servers, ...(each.moreServers ? [each] : [])]),
+  )
+  return 1 + [servers, websites, moreWebsites, below, moreServers ?? [], moreAlike ?? []].flat().length
+}
+
+function describeTrouble({ mark, servers, websites }: ServiceRow): string {
+  return JSON.stringify([
+    mark,
+    websites.flatMap(({ names, health }) => (health === 'troubled' ? names : [])),
+    servers.filter(isNoteworthy).map(each => [each.name, describeServer(each), each.mark]),
+  ])
+}
+
+/** The first fault comes first, and then what clients notice. */
+function rankOf(group: readonly ServiceRow[]): number {
+  return 2 * Math.min(1_000, ...faultsOf(group)) + Number(group[0]?.mark === undefined)
+}
+
+function faultsOf([first]: readonly ServiceRow[]): number[] {
+  return [first, ...(first?.servers ?? [])].flatMap(each => each?.mark?.fault ?? [])
+}
+
+export function foldService(service: ServiceRow, alike: number, room: RoomOfService): FoldedService {
+  const moreAlike = alike === 0 ? undefined : `the same for ${count(alike, 'more service')}`
+  if (!hasWebsites(service)) {
+    const folded = foldServers(service.servers, room.servers, service.noun)
+    return { ...service, ...folded, websites: [], moreWebsites: [], moreAlike }
+  }
+  return { ...service, servers: [], moreServers: undefined, ...foldWebsites(service, room), moreAlike }
+}
+
+function foldServers(
+  servers: readonly ServerRow[],
+  most: number,
+  noun: string,
+): Pick<FoldedService, 'servers' | 'moreServers'> {
+  const byUrgency = servers.toSorted((one, other) => urgencyOf(other) - urgencyOf(one))
+  const kept = new Set(servers.length <= most ? servers : byUrgency.slice(0, most - 1))
+  const rest = servers.filter(each => !kept.has(each))
+  const troubled = rest.filter(isNoteworthy).length
+  const how =
+    troubled > 0 ? `, ${troubled} with problems` : rest.every(({ state }) => state === 'up') ? ', all up' : ''
+  return {
+    servers: servers.filter(each => kept.has(each)),
+    moreServers: rest.length === 0 ? undefined : `${count(rest.length, `more ${noun}`)}${how}`,
+  }
+}
+
+const healths: readonly Health[] = ['troubled', 'not checked', 'well']
+
+/** What is broken comes first. */
+function foldWebsites(
+  { websites, noun }: ServiceRow,
+  room: RoomOfService,
+): Pick<FoldedService, 'websites' | 'moreWebsites'> {
+  const identify = ({ names, pools, mark }: WebsiteRow): string =>
+    JSON.stringify([names.length === 0, mark, pools.map(({ name, paths }) => [name, paths])])
+  const rankOf = ({ health, mark }: WebsiteRow): number =>
+    10 * healths.indexOf(health) + (mark === undefined ? 9 : severity(mark.state))
+  // The unknown names are no further website if they go to the pool of a named one.
+  const named = new Set(websites.flatMap(({ names, pools }) => (names.length > 0 ? namesOf(pools) : [])))
+  const distinct = websites.filter(
+    ({ names, pools }) => names.length > 0 || !pools.every(({ name }) => named.has(name)) || named.size === 0,
+  )
+  const groups = groupAlike(distinct, identify).toSorted(([one], [other]) => rankOf(one) - rankOf(other))
+  const { length: broken } = groups.filter(([{ health }]) => health === 'troubled')
+  const shown = groups.slice(
+    0,
+    broken === 0 ? room.websites : Math.min(room.websites, broken + room.besideTrouble),
+  )
+  const foldPool = (pool: PoolRow) => {
+    const isTroubled: boolean = !pool.isUnused && pool.servers.some(isNoteworthy)
+    return {
+      ...pool,
+      summary: describePool(pool),
+      ...foldServers(isTroubled ? pool.servers : [], room.servers, noun),
+    }
+  }
+  return {
+    websites: shown.map(same => {
+      const [{ names, pools, health, mark }] = same
+      const [name] = names
+      const first: string = name ?? (websites.length > 1 ? 'other names' : 'all names')
+      const title: string =
+        name !== undefined && same.length > 1 ? `${first} and ${same.length - 1} more` : first
+      const byUrgency = pools.map(foldPool).toSorted(orderBy(({ servers }) => servers.length === 0))
+      // The line names the pools too, so their numbers stand in for those of a single website.
+      const measured = same.length === 1 && same[0].traffic !== undefined ? same : pools
+      return { title, health, mark, pools: byUrgency, traffic: sumRates(measured.map(each => each.traffic)) }
+    }),
+    moreWebsites: describeRest(groups.slice(shown.length).flat(), 'website', healths),
+  }
+}
+
+/** `/api to api: 2 up`, `shop: 0 of 2 up` */
+export function describeRoute({ name, paths, summary }: FoldedWebsite['pools'][number]): string {
+  return `${paths.length === 0 ? '' : `${joinWords(paths, 2)} to `}${name}: ${summary}`
+}
+
+function urgencyOf(server: ServerRow): number {
+  return Number(server.mark?.isCause === true) + Number(isNoteworthy(server))
+}
+
+/** `CRITICAL, look here`, `WARNING, follows from 2` */
+export function describeMark({ state, fault, isCause }: FaultMark, faults: number): string {
+  if (faults === 1) return isCause ? `${state}, look here` : `${state}, follows from it`
+  return isCause ? `${state}, fault ${fault}` : `${state}, follows from ${fault}`
+}

@@ -1,0 +1,80 @@
+/** Where each fault is in the picture. */
+
+import { type State, severity, worst } from '@lvs/plugin'
+import { isOfWebsite, type Problem } from '#model/problem.ts'
+import type { Summary } from '#tell/summary.ts'
+
+/** Something is wrong here. */
+export interface FaultMark {
+  readonly state: State
+  /** The number of the fault, from 1. */
+  readonly fault: number
+  /** Otherwise it is a consequence. */
+  readonly isCause: boolean
+}
+
+export interface Marked {
+  readonly mark?: FaultMark | undefined
+}
+
+export type Marks = ReadonlyMap<string, FaultMark>
+
+/** By `directors`, `host NAME`, `vip ADDRESS`, `service KEY`, `website NAME KEY`, `pool NAME KEY`, `server NAME` and `server NAME KEY`. The first fault wins. */
+export function placeMarks({ causes }: Summary): Marks {
+  const marks = new Map<string, FaultMark>()
+  const add = (problems: readonly Problem[], fault: number, isCause: boolean) => {
+    for (const problem of problems.toSorted((one, other) => severity(one.state) - severity(other.state)))
+      for (const key of listPlaces(problem, isCause))
+        marks.getOrInsert(key, { state: problem.state, fault, isCause })
+  }
+  // A director must not look better than the outage that it causes.
+  for (const [at, { cause, alike, state, shared }] of causes.entries()) {
+    // The problems name only the back ends that a change on these directors has cut off.
+    for (const host of shared?.cut ? shared.directors : [])
+      marks.getOrInsert(`host ${host}`, { state, fault: at + 1, isCause: true })
+    add(
+      alike.map(each =>
+        each.place === 'director' && each.state === cause.state ? { ...each, state } : each,
+      ),
+      at + 1,
+      true,
+    )
+  }
+  for (const [at, { consequences }] of causes.entries()) add(consequences, at + 1, false)
+  // A service must not look better than in the alarm about clients.
+  for (const [at, { harms }] of causes.entries()) {
+    for (const { target, state } of harms) {
+      if (typeof target === 'string') continue
+      const known = marks.get(`service ${target.key}`) ?? { state, fault: at + 1, isCause: false }
+      marks.set(`service ${target.key}`, { ...known, state: worst([known.state, state]) })
+    }
+  }
+  return marks
+}
+
+function listPlaces(problem: Problem, isCause: boolean): string[] {
+  const { rule, about, values, place, host, peer, check } = problem
+  const { vips = [], services = [], servers = new Set() } = problem
+  if (place === 'VIP') return [...vips].map(vip => `vip ${vip}`)
+  if (place === 'monitoring host' && check === 'check_keepalived_config') return ['directors']
+  if (place === 'real server') return [`server ${host}`]
+  const keys = [...services].map(({ key }) => key)
+  const ofServers = [...servers].flatMap(name =>
+    keys.length === 0 ? `server ${name}` : keys.map(key => `server ${name} ${key}`),
+  )
+  if (place === 'service' && isOfWebsite(problem))
+    return keys.flatMap(key => [
+      `service ${key}`,
+      ...(about.websites ?? []).map(name => `website ${name.split('/')[0]} ${key}`),
+    ])
+  if (place === 'service') return [...keys.map(key => `service ${key}`), ...(isCause ? ofServers : [])]
+  // A director that reports the fault of another host is not broken.
+  if (!isCause) return []
+  // The picture has the pools of the director with the clients.
+  const pools = values.isHeld && values.pool !== undefined ? (about.pools ?? [values.pool]) : []
+  const ofPools: string[] = pools.flatMap(name => keys.map(key => `pool ${name} ${key}`))
+  if (rule === 'server-outlier') return ofServers
+  if (about.backEnds !== undefined && values.witnesses === undefined) return [...ofPools, ...ofServers]
+  const hosts = [host, peer ?? []].flat().map(name => `host ${name}`)
+  return [...hosts, ...ofPools, ...(servers.size > 0 ? ofServers : keys.map(key => `service ${key}`))]
+}

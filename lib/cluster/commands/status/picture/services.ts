@@ -1,0 +1,256 @@
+/** The tree of each service: its websites, their pools, and their servers. */
+
+import {
+  type Balancer,
+  hasServer,
+  ipvs,
+  type Pool,
+  type Seen,
+  type Server,
+  type serverStates,
+  slowMs,
+  summarizeServer,
+  sumPresent,
+  type Website,
+} from '@lvs/checks/balancers'
+import { sumOf, uniqueBy } from '@lvs/checks/core'
+import { plural } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import { nameService } from '#model/names.ts'
+import type { Service } from '#model/parts.ts'
+import type { Problem } from '#model/problem.ts'
+import type { Rates, RatesOfParts } from '#tell/rates.ts'
+import type { FaultMark, Marked, Marks } from './marks.ts'
+
+interface Measured {
+  /** What real clients have got in about the last minute. */
+  readonly traffic?: Rates | undefined
+}
+
+/** Only a service with one pool for all clients has `traffic`. */
+export interface ServiceRow extends Marked, Measured {
+  /** As formatService() writes it. */
+  readonly key: string
+  readonly name: string
+  /** `wlc DR` */
+  readonly settings: string
+  readonly health: Health
+  /** Those of all its pools. */
+  readonly servers: readonly ServerRow[]
+  /** What its balancer calls a server. */
+  readonly noun: string
+  /** One for each website. A virtual server has one without a name. */
+  readonly websites: readonly WebsiteRow[]
+}
+
+export type Health = 'well' | 'troubled' | 'not checked'
+
+export interface WebsiteRow extends Marked, Measured {
+  /** Empty if clients may ask for any name. */
+  readonly names: readonly string[]
+  readonly health: Health
+  /** Empty if the proxy answers itself. */
+  readonly pools: readonly PoolRow[]
+}
+
+export interface PoolRow extends Measured {
+  /** Empty for IPVS. */
+  readonly name: string
+  /** Only the requests for these paths go there. */
+  readonly paths: readonly string[]
+  readonly needs: Pool['needs']
+  readonly hasServer: Seen
+  /** The site file says so. */
+  readonly isUnused?: true
+  readonly servers: readonly ServerRow[]
+}
+
+export interface ServerRow extends Marked, Measured, Pick<Server, 'name' | 'inUse' | 'alive' | 'role'> {
+  readonly weight: number | undefined
+  /** In the IPVS table, or in a proxy. `unused`: its weight is 0. `standby`: a sorry server or a backup that is not needed. */
+  readonly state: (typeof serverStates)[number] | 'unused' | 'missing' | 'sorry server' | 'stray'
+  /** A direct request to it has failed. */
+  readonly fails?: true
+  /** Its clients fail or wait, but not those of its siblings. */
+  readonly outlier?: 'fails' | 'slow' | undefined
+  /** Percent of the connections of its service; undefined without any. */
+  readonly share: number | undefined
+}
+
+export function drawService(
+  service: Service,
+  marks: Marks,
+  rates: RatesOfParts,
+  cluster: Cluster,
+): ServiceRow {
+  const { key, vip, branches, test } = service
+  const { directors, isOneHost, unusedPools } = cluster
+  const balancer: Balancer = branches[0]?.balancer ?? ipvs
+  const outliers = cluster.problems.filter(
+    each => each.rule === 'server-outlier' && each.services?.has(service),
+  )
+  const measure = (server: Server): Pick<ServerRow, 'traffic' | 'outlier'> => ({
+    traffic: rates.get(server),
+    outlier: findOutlier(server, outliers),
+  })
+  const pools = new Map(
+    service.pools.map((pool): [string, PoolRow] => {
+      const { name, needs } = pool
+      const servers: ServerRow[] = drawServers(
+        pool.servers,
+        key,
+        balancer.proxy !== undefined,
+        marks,
+        measure,
+      )
+      const unused = unusedPools.includes(name) && ({ isUnused: true } as const)
+      return [
+        name,
+        { name, paths: [], needs, hasServer: hasServer(pool), ...unused, servers, traffic: rates.get(pool) },
+      ]
+    }),
+  )
+  const all: ServerRow[] = [...pools.values()].flatMap(({ servers }) => servers)
+  const servers: ServerRow[] = balancer.proxy ? uniqueBy(all, ({ name }) => name) : all
+  const websites: WebsiteRow[] = service.websites
+    .filter(each => !rejectsStrangers(each))
+    .map(each => ({ ...drawWebsite(each, pools, key, marks), traffic: rates.get(each) }))
+  const isLost: boolean = service.pools.some(({ isMissing }) => isMissing)
+  const mark = marks.get(`service ${key}`)
+  const isAsked: boolean = test === 'asked' || directors.length === 0
+  // One host sends no requests, so its table counts. But that says nothing about a service whose VIP does not work.
+  const isKnown = isAsked || (isOneHost && branches.length > 0 && !marks.has(`vip ${vip}`))
+  const isTroubled = mark !== undefined || isLost || websites.some(({ health }) => health === 'troubled')
+  const settings: string = balancer.proxy ? balancer.name : (service.pools[0]?.settings ?? '')
+  return {
+    key,
+    name: nameService(service),
+    settings: isLost ? 'not in the table' : settings,
+    health: isTroubled ? 'troubled' : isKnown ? 'well' : 'not checked',
+    servers: isLost ? servers.filter(each => each.mark !== undefined) : servers,
+    noun: balancer.noun,
+    websites,
+    mark,
+    traffic: hasWebsites({ websites }) ? undefined : websites[0]?.traffic,
+  }
+}
+
+/** A server may have the same name in a pool in which it works. */
+function findOutlier({ name, traffic = [] }: Server, problems: readonly Problem[]): ServerRow['outlier'] {
+  const has = (kind: string): boolean =>
+    problems.some(each => each.variant === kind && each.servers?.has(name))
+  if (has('failed') && traffic.some(each => sumPresent(each).failed > 0)) return 'fails'
+  const isSlow: boolean = traffic.some(({ stretches }) => stretches.some(({ ms = 0 }) => ms >= slowMs))
+  return has('slow') && isSlow ? 'slow' : undefined
+}
+
+/** A default server that closes each connection is not a website. */
+function rejectsStrangers({ names, access }: Website): boolean {
+  return names.length === 0 && access?.every(({ obstacle }) => obstacle === 'no answer') === true
+}
+
+function drawWebsite(
+  { names, routes }: Website,
+  known: ReadonlyMap<string | undefined, PoolRow>,
+  key: string,
+  marks: Marks,
+): WebsiteRow {
+  const pools = [...Map.groupBy(routes, ({ pool }) => pool)].flatMap(([name, same]): PoolRow | [] => {
+    const pool: PoolRow | undefined = known.get(name)
+    const paths: string[] = same.flatMap(({ path }) => path ?? [])
+    return pool === undefined ? [] : { ...pool, paths: paths.length === same.length ? paths : [] }
+  })
+  const used: PoolRow[] = pools.filter(({ isUnused }) => !isUnused)
+  const places: string[] = [
+    ...used.map(({ name }) => `pool ${name}`),
+    ...names.map(name => `website ${name}`),
+  ]
+  const [mark] = places.flatMap(place => marks.get(`${place} ${key}`) ?? [])
+  const isTroubled: boolean = mark !== undefined || used.some(({ servers }) => servers.some(isNoteworthy))
+  const isKnown: boolean =
+    used.every(each => each.hasServer === 'yes') &&
+    routes.every(({ pool }) => pool === undefined || known.has(pool))
+  return { names, health: isTroubled ? 'troubled' : isKnown ? 'well' : 'not checked', pools, mark }
+}
+
+function drawServers(
+  servers: readonly Server[],
+  key: string,
+  isOfProxy: boolean,
+  marks: Marks,
+  measure: (server: Server) => Pick<ServerRow, 'traffic' | 'outlier'>,
+): ServerRow[] {
+  const countOf = ({ entries, connections }: Server): number | undefined =>
+    isOfProxy ? connections : entries
+  const total: number = sumOf(servers, each => countOf(each) ?? 0)
+  return servers.map(server => {
+    const { name, inUse, alive, role, weight, configuredWeight, defect } = server
+    const state: ServerRow['state'] = isOfProxy ? stateOfBackEnd(server) : stateInTable(server)
+    const count: number | undefined = countOf(server)
+    const ofHost: FaultMark | undefined =
+      isOfProxy || state === 'standby' ? undefined : marks.get(`server ${name}`)
+    return {
+      name,
+      weight: weight ?? configuredWeight,
+      state,
+      inUse,
+      alive,
+      role,
+      ...(defect?.kind === 'direct request' && { fails: true }),
+      share: total === 0 || count === undefined ? undefined : Math.round((100 * count) / total),
+      mark: marks.get(`server ${name} ${key}`) ?? ofHost,
+      ...measure(server),
+    }
+  })
+}
+
+function stateOfBackEnd(server: Server): ServerRow['state'] {
+  const state = summarizeServer(server)
+  return state === 'up' && server.whyUnused === 'backup' ? 'standby' : state
+}
+
+/** The table shows where clients go, but not whether they get an answer. */
+function stateInTable({ inUse, whyUnused, isBackup, isStray }: Server): ServerRow['state'] {
+  if (inUse === 'unknown') return 'unknown'
+  if (isStray) return 'stray'
+  if (inUse === 'yes') return isBackup ? 'sorry server' : 'up'
+  return whyUnused === 'missing' ? 'missing' : whyUnused === 'weight 0' ? 'unused' : 'standby'
+}
+
+/** The table only shows that the director uses a real server. `up` would also claim that it works. */
+export function describeServer({ state, fails, outlier, mark, alive, role }: ServerRow): string {
+  if (outlier !== undefined) return outlier
+  if (fails && (state === 'up' || state === 'unknown')) return 'fails'
+  if (
+    (state === 'up' && role === 'leader') ||
+    (state === 'standby' && (role === 'follower' || role === 'leader') && alive === 'yes')
+  )
+    return role
+  return state === 'up' && mark !== undefined ? 'in use' : state
+}
+
+/** A service with one pool for all clients needs no line for its website. */
+export function hasWebsites({ websites }: Pick<ServiceRow, 'websites'>): boolean {
+  return websites.length > 1 || websites.some(({ names, pools }) => names.length > 0 || pools.length > 1)
+}
+
+/** `2 of 3 up`, `2 up, but 1 fails`, `unused` */
+export function describePool({ servers, isUnused, hasServer }: PoolRow): string {
+  if (isUnused) return 'unused'
+  const { length } = servers.filter(
+    ({ state, alive }) => state === 'up' || (state === 'standby' && alive === 'yes'),
+  )
+  if (hasServer === 'unknown') return 'not checked'
+  const { fails = [], slow = [] } = Object.groupBy(servers, ({ outlier }) => outlier ?? 'well')
+  const harmful: string[] = [
+    fails.length === 0 ? [] : `${fails.length} ${plural(fails.length, 'fails', 'fail')}`,
+    slow.length === 0 ? [] : `${slow.length} ${plural(slow.length, 'is', 'are')} slow`,
+  ].flat()
+  const up: string = length === servers.length ? `${length} up` : `${length} of ${servers.length} up`
+  return harmful.length === 0 ? up : `${up}, but ${harmful.join(' and ')}`
+}
+
+/** The picture must not fold this real server away. */
+export function isNoteworthy({ state, fails, outlier, mark }: ServerRow): boolean {
+  return mark !== undefined || outlier !== undefined || fails || !['up', 'standby', 'unknown'].includes(state)
+}

@@ -1,0 +1,186 @@
+import { paint } from '@lvs/plugin/runner'
+import { clean, count, shorten } from '@lvs/plugin/text'
+import type { Rates } from '#tell/rates.ts'
+import { abbreviateRates } from '#tell/words/rates.ts'
+import { describeMark, describeRoute, type FoldedService, type FoldedWebsite, fold } from './fold.ts'
+import type { FaultMark } from './marks.ts'
+import type { DirectorBox, Picture, VipGroup } from './picture.ts'
+import { describeServer, type ServerRow } from './services.ts'
+
+const width = 80
+/** With the sentence above it, the picture fits a terminal of 24 lines in most cases, and one of 40 lines always. */
+const room = { vips: 3, servers: 4, websites: 4, besideTrouble: 0, lines: 10 }
+const wideBox = { columns: 30, gap: '  ' }
+/** Three of them fit into a line. */
+const narrowBox = { columns: 22, gap: ' ' }
+const mostDirectors = 4
+
+interface Style {
+  readonly colour: boolean
+  /** The number of faults: with several, each mark has that of its own. */
+  readonly faults: number
+}
+
+/** Draws a cluster for a terminal. Marks are words, so colour is not needed. */
+export function renderTerminal(picture: Picture, style: Style): string[] {
+  const { vips, moreVips, directors, services, moreServices } = fold(picture, room)
+  const branches = [...services.map(each => drawService(each, style)), ...moreServices.map(each => [each])]
+  const hang = (lines: readonly string[], isLast = false) =>
+    lines.map((line, at) => (at === 0 ? `  ${isLast ? '└' : '├'}─ ` : isLast ? '     ' : '  │  ') + line)
+  const above = [...vips.map(each => drawVips(each, style)), moreVips ?? []].flat()
+  const hasBelow = directors.length + branches.length > 0
+  return [
+    'clients',
+    ...above.flatMap((line, at) => hang([line], !hasBelow && at === above.length - 1)),
+    ...drawDirectors(directors, branches.length > 0, style),
+    ...branches.flatMap((lines, at) => hang(lines, at === branches.length - 1)),
+  ].map(line => line.trimEnd())
+}
+
+/** Five columns are those of the tree. */
+function withMark(text: (columns: number) => string, mark: FaultMark | undefined, style: Style): string {
+  const label = mark === undefined ? '' : `${mark.isCause ? '<==' : '<-'} ${describeMark(mark, style.faults)}`
+  const columns = width - 5 - (label === '' ? 0 : label.length + 2)
+  const line = cut(text(columns), columns)
+  return mark === undefined ? line : `${line}  ${paint(mark.state, style, label)}`
+}
+
+/** Other characters may take two columns. Names of hosts and addresses do not have them. */
+function cut(text: string, columns: number): string {
+  // clean() has replaced the first character of `<1 % failed`.
+  const narrow = (character: string): string => (character === '‹' ? '<' : '?')
+  return shorten(clean(text).replace(/[^ -~\u2588\u2591\u2026]/gu, narrow), columns)
+}
+
+/** Numbers never cut the rest of a line. */
+function addRates(line: string, rates: Rates | undefined, columns: number): string {
+  const longer: string[] = abbreviateRates(rates).map(each => `${line}  ${each}`)
+  return longer.find(({ length }) => length <= columns) ?? line
+}
+
+function drawVips({ addresses, holder, mark }: VipGroup, style: Style): string {
+  const list = (shown: number) => {
+    const rest = addresses.length - shown
+    const names = addresses.slice(0, shown).join(', ') + (rest === 0 ? '' : ` and ${rest} more`)
+    return `VIP ${names}  ${holder}`.trimEnd()
+  }
+  const choices = [4, 3, 2, 1].filter(shown => shown <= addresses.length).map(list)
+  const bare = `${addresses.length === 1 ? 'VIP' : `${addresses.length} VIPs`}  ${holder}`
+  return withMark(columns => choices.find(({ length }) => length <= columns) ?? bare, mark, style)
+}
+
+/** Up to three boxes in a row. The line from the clients leads through the first director that has a VIP. */
+function drawDirectors(directors: readonly DirectorBox[], hasBelow: boolean, style: Style): string[] {
+  const urgencyOf = ({ mark, isActive }: DirectorBox) => 2 * Number(mark !== undefined) + Number(isActive)
+  const kept = directors.toSorted((one, other) => urgencyOf(other) - urgencyOf(one)).slice(0, mostDirectors)
+  const shown = directors.filter(each => kept.includes(each))
+  const rows =
+    shown.length === 4 ? [shown.slice(0, 2), shown.slice(2)] : [shown].filter(({ length }) => length)
+  const lines = rows.flatMap((row, at) => drawRow(row, hasBelow || at < rows.length - 1, style))
+  return shown.length === directors.length
+    ? lines
+    : [...lines, `  │  ${count(directors.length - shown.length, 'more director')}`]
+}
+
+function drawRow(row: readonly DirectorBox[], goesOn: boolean, style: Style): string[] {
+  const { columns, gap } = row.length > 2 ? narrowBox : wideBox
+  const joined = Math.max(
+    0,
+    row.findIndex(({ isActive }) => isActive),
+  )
+  const contents = row.map(each => fillBox(each, columns, style))
+  const height = Math.max(...contents.map(({ length }) => length))
+  const boxes = row.map(({ mark }, at) => {
+    const [top = '', bottom = '', side = ''] = mark?.isCause ? ['╔═╧╗', '╚═╤╝', '║'] : ['┌─┴┐', '└─┬┘', '│']
+    const edge = ([left, line = '', joint, right]: string, isJoined: boolean) =>
+      `${left}${line}${isJoined ? joint : line}${line.repeat(columns)}${right}`
+    const inside = Array.from({ length: height }, (_, line) => contents[at]?.[line] ?? ' '.repeat(columns))
+    return [
+      edge(top, at === joined),
+      ...inside.map(text => `${side} ${text} ${side}`),
+      edge(bottom, at === joined && goesOn),
+    ]
+  })
+  const lines = (boxes[0] ?? []).map((_, line) => boxes.map(box => box[line]).join(gap))
+  if (joined === 0) return lines
+  const way = '─'.repeat(joined * (columns + 4 + gap.length) - 1)
+  return [`  └${way}┐`, ...lines, ...(goesOn ? [`  ┌${way}┘`] : [])]
+}
+
+/** Beside a long name, the role gets its own line. */
+function fillBox({ name, role, mark }: DirectorBox, columns: number, style: Style): string[] {
+  const fit = (text: string) => cut(text, columns).padEnd(columns)
+  const title = `${name}  ${role}`
+  const label = mark === undefined ? '' : describeMark(mark, style.faults)
+  return [
+    ...(title.length <= columns ? [title] : [name, role]).map(fit),
+    ...(mark === undefined ? [] : [paint(mark.state, style, fit(label))]),
+  ]
+}
+
+function drawService(
+  { name, settings, mark, servers, moreServers, websites, moreWebsites, moreAlike, traffic }: FoldedService,
+  style: Style,
+): string[] {
+  const longest = Math.min(30, Math.max(0, ...websites.map(({ title }) => title.length)))
+  const heading = (columns: number): string =>
+    addRates(`${cut(name, columns - settings.length - 2)}  ${settings}`.trimEnd(), traffic, columns)
+  return [
+    withMark(heading, mark, style),
+    ...drawServers(servers, moreServers, '  ', style),
+    ...websites.flatMap(each => drawWebsite(each, longest, style)),
+    ...[...moreWebsites, moreAlike].flatMap(each => (each === undefined ? [] : `  ${each}`)),
+  ]
+}
+
+function drawWebsite(
+  { title, pools, mark, traffic }: FoldedWebsite,
+  longest: number,
+  style: Style,
+): string[] {
+  const broken = pools.filter(({ servers }) => servers.length > 0).slice(0, room.websites)
+  const routes: string =
+    (broken.length > 0 ? broken : pools).map(describeRoute).join(', ') || 'the proxy answers itself'
+  const heading = (columns: number): string => {
+    const whole: string = `  ${broken.length > 0 ? title : title.padEnd(longest)}  ${routes}`
+    return addRates(whole.length > columns && mark !== undefined ? `  ${title}` : whole, traffic, columns)
+  }
+  return [
+    withMark(heading, mark, style),
+    ...broken.flatMap(({ servers, moreServers }) => drawServers(servers, moreServers, '    ', style)),
+  ]
+}
+
+function drawServers(
+  servers: readonly ServerRow[],
+  more: string | undefined,
+  indent: string,
+  style: Style,
+): string[] {
+  const longest = Math.min(22, Math.max(0, ...servers.map(each => each.name.length)))
+  const draw = (server: ServerRow) => (columns: number) =>
+    indent + drawServer(server, longest, columns - indent.length)
+  return [
+    ...servers.map(each => withMark(draw(each), each.mark, style)),
+    ...(more === undefined ? [] : [indent + more]),
+  ]
+}
+
+function drawServer(server: ServerRow, longest: number, columns: number): string {
+  const { name, weight, share, traffic } = server
+  const state = describeServer(server)
+  const filled = Math.round((share ?? 0) / 12.5)
+  const line = (bar: string | undefined) =>
+    [
+      cut(name, longest).padEnd(longest),
+      weight === undefined ? [] : `weight ${weight}`.padEnd(9),
+      state === 'unknown' ? [] : state.padEnd(7),
+      share === undefined || bar === undefined ? [] : `${bar}${`${share} %`.padStart(5)}`,
+    ]
+      .flat()
+      .join('  ')
+  // For an outlier, its failures and its time matter more than its share.
+  if (server.outlier !== undefined) return addRates(line(undefined), traffic, columns).trimEnd()
+  const whole = line(`${'█'.repeat(filled)}${'░'.repeat(8 - filled)} `)
+  return addRates(whole.trimEnd().length <= columns ? whole : line(''), traffic, columns).trimEnd()
+}

@@ -1,0 +1,60 @@
+import { namesOf } from '@lvs/checks/core'
+import { clean } from '@lvs/plugin/text'
+import type { Progress } from '#agent/run-check.ts'
+
+/** The part of a terminal that the line needs. */
+export interface Terminal {
+  readonly isTTY?: boolean
+  /** 0 or undefined if the terminal does not report its width. */
+  readonly columns?: number
+  write(text: string): unknown
+}
+
+/** Milliseconds. A quick answer needs no line before it. */
+const interval = 250
+const eraseLine = '\r\x1b[K'
+
+/** On a terminal, shows in one line whom some work still waits for. The line is erased when the work ends. */
+export async function withProgress<Result>(
+  output: string,
+  work: (progress?: Progress) => Promise<Result>,
+  terminal: Terminal = process.stdout,
+): Promise<Result> {
+  if (output !== 'text' || terminal.isTTY !== true || process.env.TERM === 'dumb') return work()
+  const waiting = new Set<{ readonly name: string }>()
+  const began = Date.now()
+  let shown = ''
+  const show = (line: string) => {
+    if (line !== shown) terminal.write(eraseLine + line)
+    shown = line
+  }
+  const timer = setInterval(() => {
+    const names = new Set(namesOf([...waiting]))
+    // A line that wraps cannot be erased.
+    show(describeWaiting([...names], Math.floor((Date.now() - began) / 1000), (terminal.columns || 80) - 1))
+  }, interval)
+  const waitFor = (name: string) => {
+    const entry = { name }
+    waiting.add(entry)
+    return { [Symbol.dispose]: () => waiting.delete(entry) }
+  }
+  try {
+    return await work({ waitFor })
+  } finally {
+    clearInterval(timer)
+    show('')
+  }
+}
+
+const mostNames = 8
+
+/** `waiting for lvs2, 192.0.2.10:80 and 3 more (2 s)` */
+function describeWaiting(names: readonly string[], seconds: number, width: number): string {
+  for (let count = Math.min(mostNames, names.length); count > 0; count--) {
+    const more = count < names.length ? ` and ${names.length - count} more` : ''
+    const line = `waiting for ${names.slice(0, count).map(clean).join(', ')}${more} (${seconds} s)`
+    // No character takes more columns than bytes.
+    if (Buffer.byteLength(line) <= width) return line
+  }
+  return names.length === 0 ? '' : `waiting (${seconds} s)`.slice(0, width)
+}

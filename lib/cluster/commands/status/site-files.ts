@@ -1,0 +1,42 @@
+import { basename, join } from 'node:path'
+import { type Outcome, type Probes, success } from '@lvs/checks/probe'
+import { advise, quote } from '@lvs/plugin/text'
+import { Refusal } from '#site/options/refusal.ts'
+import { siteEnding } from '#site/options/typed-words.ts'
+
+const nameLimit: number = 10_000
+
+/** The paths of the site files in a folder. Editors keep their locks in hidden files. */
+export async function listSiteFiles(folder: string, probes: Probes): Promise<Outcome<readonly string[]>> {
+  const names = await probes.listFolder(folder, nameLimit)
+  if (!names.ok) return names.kind === 'missing' ? success([]) : names
+  const own = names.value.filter(name => siteEnding.test(name) && !name.startsWith('.'))
+  return success(own.map(name => join(folder, name)))
+}
+
+/** `shop` for /etc/lvs-checks/shop.yaml. */
+export function nameAfterFile(path: string): string {
+  return basename(path).replace(siteEnding, '')
+}
+
+/** The files of the cluster with this name, or else those that are named after it. Returns a sentence if it is unknown. */
+export async function chooseSiteFiles(
+  name: string,
+  paths: readonly string[],
+  probes: Probes,
+): Promise<readonly string[] | string> {
+  const { readSiteFile } = await import('#site/file/read-cluster.ts')
+  const readName = async (site: string): Promise<string> => {
+    try {
+      return (await readSiteFile(site, probes)).cluster
+    } catch (error) {
+      if (error instanceof Refusal) return nameAfterFile(site)
+      throw error
+    }
+  }
+  const names = await Promise.all(paths.map(readName))
+  const chosen = [names, paths.map(nameAfterFile)]
+    .map(choice => paths.filter((_, at) => choice[at] === name))
+    .find(({ length }) => length > 0)
+  return chosen ?? `--cluster: unknown cluster ${quote(name)}, ${advise(name, names)}`
+}

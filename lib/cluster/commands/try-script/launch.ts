@@ -1,0 +1,148 @@
+import { accessSync, constants, realpathSync, statSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { fix, look } from '@lvs/checks/core'
+import { accountOf, findStartedPath, lacksInterpreter, lintFiles } from '@lvs/checks/helpers'
+import { changesOf, type Model, type Script } from '@lvs/checks/parsers'
+import { failure, type Outcome, type Probes, success } from '@lvs/checks/probe'
+import { type HostDiagnostic, hostRules, type Rule } from '@lvs/checks/rules'
+import { type Deadline, spell } from '@lvs/plugin'
+import { quote, quoteWord } from '@lvs/plugin/text'
+import type { Inherited } from './surroundings.ts'
+
+export interface User {
+  readonly name: string
+  readonly uid: number
+  readonly gid: number
+}
+
+/** How keepalived starts a script: system_call_script() of its notify.c. */
+export interface Launch extends Inherited {
+  readonly user: User
+  /** The program of the script, after the search in PATH. */
+  readonly path: string
+  /** The file that the kernel gets, and the words from argv[0]. */
+  readonly file: string
+  readonly argv: readonly string[]
+  readonly usesShell: boolean
+}
+
+/** It fails if keepalived would not run the script. */
+export async function planLaunch(
+  script: Script,
+  model: Model,
+  inherited: Inherited,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Outcome<Launch>> {
+  const [written = '', ...rest] = script.words
+  const { version } = model.global
+  const user = await findUser(script, model, probes, deadline)
+  if (!user.ok) return user
+  const common = { ...inherited, user: user.value }
+  const viaShell = (path: string, first: string): Outcome<Launch> => {
+    const line: string = [first, ...rest.map(quoteWord)].join(' ')
+    return success({ ...common, path, file: '/bin/sh', argv: ['sh', '-c', line], usesShell: true })
+  }
+  if (/^<[ \t]*\//.test(written)) return viaShell('/bin/sh', written)
+  const isBare: boolean = !written.includes('/')
+  const path = isBare ? searchPath(written, inherited) : resolve(inherited.folder, written)
+  if (path === undefined)
+    return failure('missing', `keepalived does not find ${quote(written)} in its PATH`, [
+      fix('Write its full path'),
+    ])
+  const isRoot: boolean = user.value.uid === 0 && user.value.gid === 0
+  if (isBare && !isRoot && changesOf(version).has('searchesOnlyAsRoot'))
+    return failure('denied', `${quote(written)} needs a full path, because its user is not root`, [
+      fix(`Write ${path}`),
+    ])
+  const alone: Model = { ...model, scripts: [{ ...script, words: [path, ...rest] }] }
+  const refusal = (await lintFiles(alone, 'host', probes, deadline)).find(each =>
+    isRefusal(each, user.value, path),
+  )
+  if (refusal !== undefined) {
+    const effect: string =
+      refusal.rule === 'script-interpreter' ? '. keepalived counts this as a success' : ''
+    return failure('denied', spell(refusal.text) + effect, refusal.hint)
+  }
+  if (!mayRun(user.value, path))
+    return failure('denied', `the user ${user.value.name} may not run ${quote(path)}`, [
+      look('Check the permissions', `namei -l ${quoteWord(path)}`),
+    ])
+  const started: string = await findStartedPath(path, version, probes.describeFile)
+  const facts = await probes.describeFile(path)
+  if (facts.ok && lacksInterpreter(facts.value)) return viaShell(path, quoteWord(started))
+  const file: string = changesOf(version).has('keepsProgramName') ? realpathSync(path) : started
+  return success({ ...common, path, file, argv: [started, ...rest], usesShell: false })
+}
+
+/** keepalived only tests the folders of a script that gets the rights of root. */
+function isRefusal({ rule }: HostDiagnostic, { uid, gid }: User, path: string): boolean {
+  if (rule !== 'script-insecure' && rule !== 'script-linked-folder')
+    return (hostRules[rule] as Rule).traits?.includes('script cannot run') === true
+  const file = statSync(path)
+  const setsRoot: boolean =
+    (file.uid === 0 && (file.mode & 0o4000) !== 0) || (file.gid === 0 && (file.mode & 0o2000) !== 0)
+  return uid === 0 || gid === 0 || setsRoot
+}
+
+/** The first executable file with this name. Without PATH, the C library has a default. */
+export function searchPath(
+  name: string,
+  { environment: { PATH = '/bin:/usr/bin' }, folder }: { environment: NodeJS.ProcessEnv; folder: string },
+): string | undefined {
+  return PATH.split(':')
+    .map(each => resolve(folder, each, name))
+    .find(path => {
+      try {
+        accessSync(path, constants.X_OK)
+        return statSync(path).isFile()
+      } catch {
+        return false
+      }
+    })
+}
+
+/** The user must enter each folder, and execute the file. keepalived gives it no further groups. */
+function mayRun({ uid, gid }: User, path: string): boolean {
+  const groups: number[] = process.getgroups?.() ?? []
+  try {
+    process.setgroups?.([gid])
+    process.setegid?.(gid)
+    process.seteuid?.(uid)
+    const file = statSync(path)
+    return (
+      (file.mode & (uid === 0 ? 0o111 : file.uid === uid ? 0o100 : file.gid === gid ? 0o010 : 0o001)) !== 0
+    )
+  } catch {
+    return false
+  } finally {
+    process.seteuid?.(0)
+    process.setegid?.(process.getgid?.() ?? 0)
+    process.setgroups?.(groups)
+  }
+}
+
+async function findUser(
+  script: Script,
+  model: Model,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Outcome<User>> {
+  const readEntry = async (table: 'passwd' | 'group', name: string): Promise<Outcome<string[]>> => {
+    const answer = await probes.command('getent', [table, '--', name], deadline)
+    if (!answer.ok) return failure('malformed', answer.text)
+    const fields: string[] = answer.value.stdout.split(':')
+    // getent takes a number for an id, but keepalived does not.
+    if (answer.value.exitCode === 0 && fields[0] !== undefined && !/^\d+$/.test(name)) return success(fields)
+    const text = `the ${table === 'passwd' ? 'user' : 'group'} ${quote(name)} does not exist`
+    return failure('missing', text, [look('Read how to fix it', 'lvs-checks explain script-user-missing')])
+  }
+  const { user: name, group } = accountOf(script, model)
+  const { scriptUser, scriptSecurity } = model.global
+  const user = await readEntry('passwd', name)
+  const fallsBack: boolean = script.account === undefined && scriptUser === undefined && !scriptSecurity
+  if (!user.ok) return user.kind === 'missing' && fallsBack ? success({ name: 'root', uid: 0, gid: 0 }) : user
+  const named = group === undefined ? undefined : await readEntry('group', group)
+  if (named?.ok === false) return named
+  return success({ name, uid: Number(user.value[2]), gid: Number(named?.value[2] ?? user.value[3]) })
+}

@@ -1,0 +1,134 @@
+import { type ChildProcess, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { chownSync, closeSync, constants, mkdtempSync, openSync, rmSync } from 'node:fs'
+import { Socket } from 'node:net'
+import { setTimeout as pause } from 'node:timers/promises'
+import {
+  BoundedBytes,
+  explainSystemError,
+  failure,
+  findProgram,
+  type Outcome,
+  type Probes,
+  startGuarded,
+  success,
+} from '@lvs/checks/probe'
+import type { Deadline } from '@lvs/plugin'
+import type { Launch, User } from './launch.ts'
+
+export interface ScriptRun {
+  readonly exitCode: number | undefined
+  readonly signal: string | undefined
+  readonly seconds: number
+  /** It has got SIGTERM at its time limit. */
+  readonly isLate: boolean
+  /** stdout and stderr, in their order. */
+  readonly output: BoundedBytes
+}
+
+const outputLimit = 8_192
+/** keepalived waits so many ms between SIGTERM and SIGKILL. */
+const grace = 2_000
+
+/** Like keepalived, it does not end the programs that a script has started in time, such as a restarted service. */
+export async function runOnce(
+  launch: Launch,
+  timeout: number,
+  stop: AbortSignal,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Outcome<ScriptRun>> {
+  const pipe = await openPipe(launch.user, probes, deadline)
+  if (!pipe.ok) return pipe
+  const [reading, writing] = pipe.value
+  const output = new BoundedBytes(outputLimit)
+  const reader = new Socket({ fd: reading, writable: false }).on('data', (part: Buffer) => output.add(part))
+  const drained = once(reader, 'end').then(() => true)
+  const timers: NodeJS.Timeout[] = []
+  let isLate = false
+  try {
+    stop.throwIfAborted()
+    const child = start(launch, writing)
+    const began: number = performance.now()
+    const expire = (): void => {
+      isLate = true
+      signalGroup(child, 'SIGTERM')
+    }
+    const kill = (): void => signalGroup(child, 'SIGKILL')
+    timers.push(setTimeout(expire, timeout * 1000), setTimeout(kill, timeout * 1000 + grace))
+    stop.addEventListener('abort', kill)
+    const [exitCode, signal] = await once(child, 'exit')
+    const seconds: number = (performance.now() - began) / 1000
+    for (const timer of timers) clearTimeout(timer)
+    if (isLate && signal === 'SIGTERM') kill()
+    if (!(await Promise.race([drained, pause(300, false)]))) discardRest(reading)
+    if (stop.aborted) return failure('timeout', 'the run was interrupted')
+    return success({ exitCode: exitCode ?? undefined, signal: signal ?? undefined, seconds, isLate, output })
+  } catch (error) {
+    return explainSystemError(`cannot start ${launch.file}`, error)
+  } finally {
+    for (const timer of timers) clearTimeout(timer)
+    reader.destroy()
+  }
+}
+
+function start(
+  { file, argv: [argv0, ...rest], user, environment, folder, umask }: Launch,
+  output: number,
+): ChildProcess {
+  const own: number = process.umask(umask)
+  const { uid, gid } = user
+  try {
+    return startGuarded(
+      () =>
+        spawn(file, rest, {
+          argv0,
+          uid,
+          gid,
+          env: environment,
+          cwd: folder,
+          detached: true,
+          stdio: ['ignore', output, output],
+        }),
+      'SIGKILL',
+    )
+  } finally {
+    process.umask(own)
+    closeSync(output)
+  }
+}
+
+/** The pipes of Node.js are sockets, so `echo >/dev/stderr` would fail only here. */
+async function openPipe(
+  { uid, gid }: User,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Outcome<readonly [number, number]>> {
+  const folder: string = mkdtempSync('/run/lvs-checks-script-')
+  const path = `${folder}/output`
+  try {
+    const made = await probes.command('mkfifo', ['-m', '600', path], deadline)
+    if (!made.ok) return made
+    chownSync(path, uid, gid)
+    return success([openSync(path, constants.O_RDONLY | constants.O_NONBLOCK), openSync(path, 'w')])
+  } finally {
+    rmSync(folder, { recursive: true })
+  }
+}
+
+/** A program in the background still has the pipe. Without a reader, its next output would end it. */
+function discardRest(reading: number): void {
+  spawn(findProgram('cat') ?? 'cat', {
+    cwd: '/',
+    detached: true,
+    stdio: [reading, 'ignore', 'ignore'],
+  }).unref()
+}
+
+function signalGroup({ pid }: ChildProcess, signal: NodeJS.Signals): void {
+  try {
+    if (pid !== undefined) process.kill(-pid, signal)
+  } catch {
+    // ESRCH: the group has already ended.
+  }
+}

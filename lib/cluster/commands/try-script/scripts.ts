@@ -1,0 +1,40 @@
+import { formatEndpoint } from '@lvs/checks/core'
+import type { Model, Script, Tracker } from '@lvs/checks/parsers'
+
+/** A vrrp_script or a MISC_CHECK. */
+export interface CheckingScript extends Script {
+  readonly name: string
+  readonly timeout: number
+  /** misc_dynamic: exit codes from 2 set the weight. */
+  readonly isDynamic?: boolean
+  /** The instances that track a vrrp_script. */
+  readonly users?: readonly (Tracker & { readonly instance: string })[]
+}
+
+/** A MISC_CHECK has the name of its real server. If a name repeats, it gets a number: `192.0.2.21:80/2`. */
+export function listScripts({ scripts, instances, virtualServers }: Model): CheckingScript[] {
+  const tracked = scripts.flatMap(({ name, timeout = 1, ...script }): CheckingScript[] => {
+    if (name === undefined) return []
+    const users = instances.flatMap(({ name: instance, candidate }) =>
+      (candidate?.trackers ?? [])
+        .filter(each => each.kind === 'script' && each.name === name && each.ignoredFor === undefined)
+        .map(each => ({ ...each, instance })),
+    )
+    return [{ ...script, name, timeout, users }]
+  })
+  const checks = virtualServers
+    .flatMap(({ realServers }) => realServers)
+    .flatMap(({ address, port, checkers }) =>
+      checkers.flatMap(({ question, mark, timeout = 60 }): CheckingScript[] => {
+        if (question?.kind !== 'script') return []
+        const { words, account, dynamic: isDynamic } = question
+        const name: string = formatEndpoint(address, port || undefined)
+        return [{ keyword: 'misc_path', name, words, account, mark, timeout, isDynamic }]
+      }),
+    )
+  return [...Map.groupBy([...tracked, ...checks], ({ name }) => name)].flatMap(([name, same]) =>
+    same.map((each, at) =>
+      at === 0 ? each : { ...each, name: `${name}/${at + 1}`, users: each.users && [] },
+    ),
+  )
+}

@@ -1,0 +1,95 @@
+import { readlinkSync } from 'node:fs'
+import { searched } from '@lvs/checks/helpers'
+import { isNewer } from '@lvs/checks/parsers'
+import {
+  type ChildRole,
+  type Keepalived,
+  type Outcome,
+  type Probes,
+  processOf,
+  readService,
+  readTextFile,
+  success,
+} from '@lvs/checks/probe'
+
+/** What a script inherits from keepalived. */
+export interface Inherited {
+  readonly environment: Readonly<Record<string, string>>
+  readonly folder: string
+  readonly umask: number
+  /** What this command cannot imitate, as sentences. */
+  readonly limits: readonly string[]
+}
+
+const defaultUmask = 0o177
+const fileLimit = 1_048_576
+
+export async function readInherited(
+  running: Keepalived | undefined,
+  role: ChildRole,
+  version: string,
+  probes: Probes,
+): Promise<Outcome<Inherited>> {
+  const found =
+    running === undefined ? await readFromUnit(probes) : await readFromProcess(running, role, probes)
+  if (!found.ok || isNewer('2.4.0', version)) return found
+  const kept = Object.entries(found.value.environment).filter(
+    ([name]) => !['IFS', 'LD_PRELOAD', 'LD_LIBRARY_PATH'].includes(name),
+  )
+  return success({ ...found.value, environment: Object.fromEntries(kept) })
+}
+
+async function readFromUnit(probes: Probes): Promise<Outcome<Inherited>> {
+  const service = await readService(probes)
+  const source: string = service === undefined ? 'the defaults of systemd' : 'the variables of its unit'
+  return success({
+    environment: { PATH: searched.join(':'), ...Object.fromEntries(service?.environment ?? []) },
+    folder: service?.folder ?? '/',
+    umask: defaultUmask,
+    limits: [
+      `keepalived is not running, so this run used ${source} and the default umask.`,
+      'A sandbox, a network namespace or SELinux may restrict the script under keepalived.',
+    ],
+  })
+}
+
+async function readFromProcess(
+  running: Keepalived,
+  role: ChildRole,
+  probes: Probes,
+): Promise<Outcome<Inherited>> {
+  const { pid } = processOf(running, role)
+  const variables = await readTextFile(`/proc/${pid}/environ`, fileLimit, probes)
+  if (!variables.ok) return variables
+  const readBoth = (file: string): Promise<string[]> =>
+    Promise.all(
+      [pid, 'self'].map(async each => {
+        const text = await readTextFile(`/proc/${each}/${file}`, fileLimit, probes)
+        return text.ok ? text.value : ''
+      }),
+    )
+  const [[status = '', ownStatus = ''], [label = '', ownLabel]] = await Promise.all([
+    readBoth('status'),
+    readBoth('attr/current'),
+  ])
+  const sandboxOf = (text: string): string => `${text.match(/^(?:CapBnd|NoNewPrivs|Seccomp):.*/gm)}`
+  const isConfined: boolean = label !== ownLabel && !/^$|unconfined/.test(label)
+  const pairs = variables.value.split('\0').flatMap(each => {
+    const at: number = each.indexOf('=')
+    return at < 1 ? [] : [[each.slice(0, at), each.slice(at + 1)] as const]
+  })
+  const [, umask] = /^Umask:\s*([0-7]+)$/m.exec(status) ?? []
+  return success({
+    environment: Object.fromEntries(pairs),
+    folder: readlinkSync(`/proc/${pid}/cwd`),
+    umask: umask === undefined ? defaultUmask : Number.parseInt(umask, 8),
+    limits: [
+      running.root !== undefined &&
+        'keepalived sees other files, as with PrivateTmp or ProtectSystem in its unit.',
+      sandboxOf(status) !== sandboxOf(ownStatus) &&
+        'keepalived has other capabilities or system calls than your shell.',
+      isConfined &&
+        'SELinux or AppArmor confines keepalived. Look for its refusals: ausearch -m avc -ts recent',
+    ].filter(each => each !== false),
+  })
+}

@@ -1,0 +1,130 @@
+import { fix } from '@lvs/checks/core'
+import { parseCommand } from '@lvs/checks/runtime'
+import { exitCodes } from '@lvs/plugin'
+import {
+  asksFor,
+  commonOptions,
+  defaultsOf,
+  type Result,
+  startDeadline,
+  validateCommon,
+} from '@lvs/plugin/runner'
+import { joinWords } from '@lvs/plugin/text'
+import { joinMoment } from '#site/options/moment.ts'
+import { type ClusterOptions, clusterOptions, namesCluster, validateCluster } from '#site/options/options.ts'
+import { Refusal } from '#site/options/refusal.ts'
+import { expandWords } from '#site/options/typed-words.ts'
+import { askWhatIf, type Predicted, predictFromLook } from '#what-if.ts'
+import type { SavedLook } from '#wire/saved-look.ts'
+import { adviseSudo } from '../status/advise-sudo.ts'
+import type { CommandContext } from '../status/command.ts'
+import { loadLooks, mentionMoment } from '../status/from.ts'
+import { withProgress } from '../status/progress.ts'
+import { chooseSiteFiles, listSiteFiles, nameAfterFile } from '../status/site-files.ts'
+import { whatIfHelp } from './help.ts'
+import { listQuestions, validateWhatIf, type WhatIfOptions, whatIfOptions } from './options.ts'
+import { renderJson, renderJsonRefusal } from './output/json.ts'
+import { renderRefusal, renderText } from './output/text.ts'
+import { findVerdict } from './output/verdict.ts'
+
+/** `lvs-checks what-if`: will clients notice a failure, a stop, a reboot or a reload? */
+export async function runWhatIf(
+  words: readonly string[],
+  signal: AbortSignal,
+  program: CommandContext,
+): Promise<Result> {
+  if (asksFor(whatIfOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: whatIfHelp() }
+  const parsed = parseCommand(whatIfOptions, joinMoment(words), 'config')
+  if (!parsed.ok)
+    return { exitCode: exitCodes.UNKNOWN, stdout: renderRefusal(new Refusal(parsed.problem), program) }
+  const values = await expandWords(parsed.values, program.probes)
+  const isJson = values.output === 'json'
+  try {
+    const mistake = validateWhatIf(values)
+    if (mistake !== undefined) throw new Refusal(mistake)
+    const given = { ...defaultsOf({ ...commonOptions, ...clusterOptions }), ...values, help: undefined }
+    const now = Date.now()
+    const saved = await loadLooks(values, given, program, now)
+    const forecast = await ask(values, given, saved, signal, program)
+    const style = {
+      colour: program.colour,
+      isVerbose: values.verbose > 0,
+      isTable: listQuestions(values).length === 0,
+    }
+    const result = {
+      exitCode: exitCodes[findVerdict(forecast.predictions)],
+      stdout: isJson ? renderJson(forecast, style) : renderText(forecast, style),
+    }
+    return saved
+      ? mentionMoment(result, saved, { ...values, colour: program.colour }, now)
+      : await adviseSudo(result, program.probes)
+  } catch (error) {
+    if (!(error instanceof Refusal || error instanceof RangeError)) throw error
+    const refusal = error instanceof Refusal ? error : new Refusal(error.message)
+    return {
+      exitCode: exitCodes.UNKNOWN,
+      stdout: isJson ? renderJsonRefusal(refusal) : renderRefusal(refusal, program),
+    }
+  }
+}
+
+/** @throws Refusal */
+async function ask(
+  values: WhatIfOptions,
+  given: ClusterOptions,
+  saved: SavedLook | undefined,
+  signal: AbortSignal,
+  program: CommandContext,
+): Promise<Predicted> {
+  if (saved?.others?.length)
+    refuseSeveral(
+      values.at === undefined ? 'the file' : 'the history',
+      [saved.look, ...saved.others].map(({ layout }) => layout.name),
+    )
+  const options: ClusterOptions =
+    saved !== undefined || namesCluster(given)
+      ? given
+      : { ...given, cluster: undefined, site: await findSite(given, program) }
+  const problem = validateCommon(options) ?? validateCluster(options)
+  if (problem !== undefined) throw new Refusal(problem)
+  const { checks, probes } = program
+  const deadline = startDeadline(options.timeout, signal)
+  try {
+    const forecast = await withProgress(values.output, progress => {
+      const context = { checks, probes, deadline, progress }
+      return Promise.race([
+        saved ? predictFromLook(values, saved.look, context) : askWhatIf(values, options, context),
+        deadline.overdue,
+      ])
+    })
+    if (signal.aborted) throw new Refusal('lvs-checks what-if was stopped before it finished')
+    if (forecast === undefined)
+      throw new Refusal(`the checks did not finish within ${options.timeout} s`, [fix('Use a larger -t')])
+    return forecast
+  } finally {
+    deadline.stop()
+  }
+}
+
+/** The site file of a monitoring host. A host name could mean something else in each of several clusters. */
+async function findSite(
+  { cluster }: ClusterOptions,
+  { siteFolder, probes }: CommandContext,
+): Promise<string> {
+  const found = await listSiteFiles(siteFolder, probes)
+  if (!found.ok) throw new Refusal(found.text, found.hint)
+  if (found.value.length === 0)
+    throw new Refusal('no cluster is given', [
+      fix('Name its directors, or use --site FILE', 'lvs-checks what-if lvs1 lvs2 --ssh'),
+    ])
+  const paths = cluster === undefined ? found.value : await chooseSiteFiles(cluster, found.value, probes)
+  if (typeof paths === 'string') throw new Refusal(paths)
+  const [only = '', other] = paths
+  return other === undefined ? only : refuseSeveral('this host', paths.map(nameAfterFile), ', or --site FILE')
+}
+
+function refuseSeveral(owner: string, names: readonly string[], more = ''): never {
+  throw new Refusal(`${owner} has several clusters: ${joinWords(names)}`, [
+    fix(`Choose one with --cluster NAME${more}`),
+  ])
+}

@@ -1,0 +1,117 @@
+import { configOptions } from '@lvs/checks/options'
+import { choice, flag, type Kind, many, single, text, type Values, withDefault } from '@lvs/plugin'
+import { directorsOptions } from '#site/options/directors-options.ts'
+import { clusterOptions, statusOptions } from '#site/options/options.ts'
+
+const isPath = (word: string): boolean => /\/|\.(?:conf|cfg)$/.test(word)
+
+const reloaded: Kind<{ readonly host: string; readonly file?: string }> = {
+  placeholder: 'HOST[=FILE]',
+  expected: 'a director, with or without a file, such as lvs2=new.conf',
+  example: 'lvs2=new.conf',
+  parse(word) {
+    const [, host, file] = /^([^=]+)(?:=(.+))?$/s.exec(word) ?? []
+    return host === undefined || (file === undefined && isPath(host)) ? undefined : { host, file }
+  },
+  advise: word => (isPath(word) ? 'write the director and = before the file' : undefined),
+}
+
+const section = 'Questions'
+
+export const whatIfOptions = {
+  fail: many(text('HOST[:TRACKER]', 'lvs1:chk_haproxy'), {
+    help: 'This host dies, or a script, file, process or interface that it tracks fails. Only directors can fail together.',
+    section,
+  }),
+  stop: single(text('HOST', 'web2'), {
+    help: 'May I take this director, real server or back end out now?',
+    section,
+  }),
+  reboot: single(text('HOST', 'lvs2'), { help: 'The same, and will it come back as it is?', section }),
+  reload: many(reloaded, {
+    help: 'What does loading this file do? Without FILE: the edited files on the director. Repeatable.',
+    section,
+  }),
+  restart: single(text('HOST', 'lvs2'), {
+    help: 'May I restart keepalived on this director now? It loads the files that are there.',
+    section,
+    since: '0.11.0',
+  }),
+  confirmed: many(text('HOST', '192.0.2.23'), {
+    help: 'With --reload or --restart: you have checked this new real server yourself, because no agent shows its VIP or its way back. Repeatable.',
+    section,
+    since: '0.13.0',
+  }),
+  preference: { ...clusterOptions.preference, section, since: undefined },
+  'leader-script': { ...clusterOptions['leader-script'], section },
+  planned: {
+    ...clusterOptions.planned,
+    help: 'This other host is in maintenance, so --stop, --reboot and --restart must not rely on it. Repeatable.',
+    section,
+    since: undefined,
+  },
+  ...directorsOptions,
+  from: {
+    ...statusOptions.from,
+    help: 'Ask no host, but predict for the moment that lvs-checks status --save has written.',
+  },
+  at: {
+    ...statusOptions.at,
+    help: 'Ask no host, but predict for this time from the history, such as 03:12.',
+  },
+  'files-only': flag({
+    help: 'Ask no host, but assume that all are healthy. Each director needs a file.',
+    section: 'Cluster',
+  }),
+  'keepalived-version': {
+    ...configOptions['keepalived-version'],
+    help: 'With --files-only: the version of keepalived on the directors.',
+    section: 'Cluster',
+  },
+  'max-hosts': clusterOptions['max-hosts'],
+  output: withDefault(choice('text', 'json'), 'text', {
+    help: 'Text for people, or JSON with everything.',
+    section: 'Output',
+  }),
+  verbose: { ...statusOptions.verbose, help: 'Shorten no list.' },
+  timeout: clusterOptions.timeout,
+  'use-ipv4': statusOptions['use-ipv4'],
+  'use-ipv6': statusOptions['use-ipv6'],
+  help: statusOptions.help,
+} as const
+
+export type WhatIfOptions = Values<typeof whatIfOptions>
+
+const questions = ['fail', 'stop', 'reboot', 'reload', 'restart'] as const
+
+/** The options that ask a question of their own. */
+export function listQuestions(options: WhatIfOptions): string[] {
+  return questions.filter(name => [options[name] ?? []].flat().length > 0)
+}
+
+/** What is wrong with these options together, in one sentence. */
+export function validateWhatIf(options: WhatIfOptions): string | undefined {
+  const [first, second] = listQuestions(options)
+  const verb =
+    first === undefined ? questions.find(name => options.config.slice(0, -1).includes(name)) : undefined
+  if (verb !== undefined) return `'${verb}' lacks its dashes: use --${verb}`
+  if (second !== undefined) return `use only one of --${first} and --${second}`
+  if (
+    options.planned.length > 0 &&
+    (options['files-only'] || !['stop', 'reboot', 'restart'].includes(first ?? ''))
+  )
+    return '--planned requires --stop, --reboot or --restart, without --files-only'
+  if (options.confirmed.length > 0 && first !== 'reload' && first !== 'restart')
+    return '--confirmed requires --reload or --restart'
+  if (options.from !== undefined && options['files-only']) return 'use only one of --from and --files-only'
+  if (options.at !== undefined && options['files-only']) return 'use only one of --at and --files-only'
+  if (!options['files-only'])
+    return options['keepalived-version'] === undefined
+      ? undefined
+      : '--keepalived-version requires --files-only'
+  if (options.reboot !== undefined) return '--reboot must ask the host: with --files-only, use --stop'
+  const bare = options.reload.find(({ file }) => file === undefined)
+  if (bare !== undefined) return `--reload needs a file with --files-only: use ${bare.host}=FILE`
+  const isAsking = options.ssh || options['ssh-option'].length > 0 || options['check-nrpe'] !== undefined
+  return isAsking ? '--files-only asks no host: remove the options for ssh and NRPE' : undefined
+}

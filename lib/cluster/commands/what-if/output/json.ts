@@ -1,0 +1,80 @@
+import { version } from '@lvs/checks/runtime'
+import type { VipCourse } from '@lvs/checks/simulation'
+import { exitCodes, type State } from '@lvs/plugin'
+import { renderFacts } from '@lvs/plugin/runner'
+import { findGap, hasMoved, listRivals, nameHolders } from '#predict/moves.ts'
+import { listPrecedents, listUnseen, type Prediction, stateOf } from '#predict/prediction.ts'
+import type { Refusal } from '#site/options/refusal.ts'
+import type { Predicted } from '#what-if.ts'
+import { describeLimit, findVerdict, type Style, verdicts } from './verdict.ts'
+
+/** Everything as one JSON object. It names each key itself, so that the model may change. */
+export function renderJson({ cluster, predictions }: Predicted, { isTable }: Style): string {
+  return `${renderFacts({
+    cluster: cluster.name,
+    ...describeState(findVerdict(predictions)),
+    limit: describeLimit(cluster),
+    version,
+    predictions: predictions.map(each => describePrediction(each, isTable)),
+    unseen: listUnseen(predictions),
+  })}\n`
+}
+
+export function renderJsonRefusal({ message, hint = [] }: Refusal): string {
+  const problem = { text: message, actions: hint }
+  return `${renderFacts({ ...describeState('UNKNOWN'), version, problem, predictions: [], unseen: [] })}\n`
+}
+
+function describeState(state: State): object {
+  return { verdict: verdicts[state], state, exitCode: exitCodes[state] }
+}
+
+/** With thousands of failures, each only lists the VIPs that it concerns. */
+function describePrediction(prediction: Prediction, isBrief: boolean): object {
+  const { question, condition, outcome, concerns, vips, services, broken, notes, changes, steps } = prediction
+  const isConcerned = (each: VipCourse) =>
+    hasMoved(each) || each.isTracked || each.doubt || each.after.length !== 1
+  return {
+    question,
+    condition,
+    ...describeState(stateOf(prediction)),
+    outcome: stateOf(prediction) === 'UNKNOWN' ? undefined : outcome,
+    concerns: concerns.map(({ rule: id, state, text, because, actions, location: place, about, values }) => ({
+      id,
+      state,
+      text,
+      because,
+      actions,
+      place,
+      about,
+      values,
+    })),
+    vips: (isBrief ? vips.filter(isConcerned) : vips).map(each => ({
+      vips: each.vips,
+      instance: each.instance,
+      before: each.before,
+      after: each.doubt === undefined ? each.after : undefined,
+      oneOf: listRivals(each),
+      secondsWithoutAnswer: nameHolders(each) === undefined ? undefined : findGap(each),
+      secondsWithTwoHolders: each.doubt === undefined ? each.shared : undefined,
+    })),
+    services: services.map(
+      ({ key, vip, pool, websites, director, before, after, outcome, noticed, broken }) => ({
+        key,
+        vip,
+        pool,
+        websites,
+        director,
+        before,
+        after,
+        outcome,
+        secondsUntilNoticed: noticed,
+        brokenConnections: broken,
+      }),
+    ),
+    brokenConnections: broken,
+    notes: [...notes, ...listPrecedents([prediction])],
+    changes,
+    steps,
+  }
+}

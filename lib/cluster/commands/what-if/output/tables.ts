@@ -1,0 +1,160 @@
+/** The tables below the sentences. */
+
+import { stripVTControlCharacters } from 'node:util'
+import { groupAlike, orderBy, unique } from '@lvs/checks/core'
+import type { VipCourse } from '@lvs/checks/simulation'
+import { severity } from '@lvs/plugin'
+import { paint } from '@lvs/plugin/runner'
+import { clean, count, joinWords, listSome } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import { nameService } from '#model/names.ts'
+import { findGap, hasMoved, listNames, nameHolders } from '#predict/moves.ts'
+import { findMax, listPrecedents, type Prediction, stateOf } from '#predict/prediction.ts'
+import { formatSeconds } from '#predict/words.ts'
+import type { ServiceCourse } from '#simulation/ipvs/course.ts'
+import { type Style, verdicts } from './verdict.ts'
+
+const most = { failures: 20, rows: 10, names: 3 }
+
+/** One line for each failure. If there are too many, the harmless ones are cut. */
+export function renderFailures(predictions: readonly Prediction[], style: Style): string[] {
+  const isLong = !style.isVerbose && predictions.length > most.failures + 1
+  const ordered = isLong ? predictions.toSorted(orderBy(each => severity(stateOf(each)))) : predictions
+  const { shown, rest } = cutList(ordered, most.failures, 'failure', style)
+  const rows = shown.map(each => {
+    const state = stateOf(each)
+    return [clean(each.condition), paint(state, style, verdicts[state]), ...summarize(each).map(clean)]
+  })
+  return [...alignColumns(['if', 'verdict', 'afterwards', 'no answer', 'connections'], rows), ...rest]
+}
+
+function summarize(prediction: Prediction): string[] {
+  const { question, vips, services, broken, concerns } = prediction
+  if (stateOf(prediction) === 'UNKNOWN') return ['unknown']
+  const concerned = vips.filter(
+    each =>
+      hasMoved(each) || each.after.length !== 1 || (each.isTracked && each.after.includes(question.host)),
+  )
+  const holders = [...Map.groupBy(concerned, describeHolders)].map(
+    ([holder, own]) => `${nameSome(own.flatMap(listNames), 'VIP')} on ${holder}`,
+  )
+  const left = services.map(({ after }) => after.length)
+  const pools = holders.length > 0 || left.length === 0 ? [] : [describePools(services, left)]
+  const gap = findMax(vips, each => findGap(each)?.most)
+  // A replica with old data does answer.
+  const worst = concerns.find(({ values }) => values?.reason !== 'replica-outdated')
+  const isLasting = worst?.state === 'CRITICAL' && worst.rule !== 'failover-slow'
+  return [
+    [...holders, ...pools].join('; ') || 'no change',
+    isLasting ? 'until a fix' : describeSilence(gap, services),
+    broken ? `${broken} break` : '',
+  ]
+}
+
+/** @param gap the seconds in which no client of a VIP gets an answer */
+function describeSilence(gap: number, services: readonly ServiceCourse[]): string {
+  if (services.some(awaitsLeader)) return 'until then'
+  const noticed = findMax(services, each => each.noticed?.most)
+  const parts = [
+    gap > 0 && formatSeconds(gap),
+    noticed > gap && `${formatSeconds(noticed)} for some`,
+    services.some(({ isTriedAgain }) => isTriedAgain) && 'some wait',
+  ]
+  return parts.filter(Boolean).join(', ')
+}
+
+/** Only the database knows how long that takes. */
+function awaitsLeader({ cause }: ServiceCourse): boolean {
+  return cause === 'leader'
+}
+
+function describePools(services: readonly ServiceCourse[], left: readonly number[]): string {
+  if (services.some(awaitsLeader)) return 'a new leader'
+  if (services.some(({ outcome }) => outcome === 'sorry server')) return 'the sorry server'
+  const least = left.reduce((one, other) => Math.min(one, other))
+  return `${left.some(each => each > least) && least > 0 ? 'at least ' : ''}${count(least, nameServers(services))}`
+}
+
+function nameServers(services: readonly ServiceCourse[]): string {
+  const [noun = 'real server', other] = new Set(
+    services.map(({ pool }) => (pool === undefined ? 'real server' : 'back end')),
+  )
+  return other === undefined ? noun : 'server'
+}
+
+function nameSome(names: readonly string[], noun: string): string {
+  return names.length > 2 ? count(names.length, noun) : joinWords(names)
+}
+
+function describeHolders(course: VipCourse): string {
+  return nameHolders(course) ?? 'unknown'
+}
+
+/** Who has each VIP. VIPs with the same fate share a line. */
+export function renderVips({ vips }: Prediction, style: Style): string[] {
+  const describe = (each: VipCourse) => {
+    const gap = nameHolders(each) === undefined ? undefined : findGap(each)
+    return [
+      joinWords(each.before) || 'no director',
+      describeHolders(each),
+      gap ? `up to ${formatSeconds(gap.most)}` : '',
+    ]
+  }
+  const alike = groupAlike(vips, each => describe(each).join())
+  const { shown, rest } = cutList(alike, most.rows, 'line', style)
+  const rows = shown.map(same => {
+    const names = listSome(same.flatMap(listNames), style.isVerbose ? Number.POSITIVE_INFINITY : most.names)
+    return [names, ...describe(same[0])].map(clean)
+  })
+  return [...alignColumns(['VIP', 'now', 'afterwards', 'no answer'], rows), ...rest]
+}
+
+/** The real servers that remain. Services with the same ones share a line. */
+export function renderServices(prediction: Prediction, { realServers }: Cluster, style: Style): string[] {
+  const { services } = prediction
+  const hosts = new Map(
+    realServers.flatMap(({ name, addresses }) => addresses.map(each => [each, name] as const)),
+  )
+  const limit = style.isVerbose ? Number.POSITIVE_INFINITY : most.names
+  const describe = ({ outcome, before, after }: ServiceCourse) => {
+    const names = listSome(unique(after.map(each => hosts.get(each) ?? each)), limit)
+    if (outcome === 'unknown') return 'unknown'
+    if (outcome === 'missing' && listPrecedents([prediction]).length > 0) return 'as in the last failover'
+    if (outcome === 'sorry server') return 'only the sorry server'
+    return after.length === 0
+      ? 'none'
+      : `${names}${before.length > after.length ? ` (${after.length} of ${before.length})` : ''}`
+  }
+  const { shown, rest } = cutList([...Map.groupBy(services, describe)], most.rows, 'line', style)
+  const rows = shown.map(([servers, same]) => {
+    const names = same.flatMap(({ key, websites }) => websites ?? nameService({ key, servers: [] }))
+    return [listSome(unique(names), limit), servers].map(clean)
+  })
+  return [...alignColumns(['service', `${nameServers(services)}s afterwards`], rows), ...rest]
+}
+
+/** Lines with aligned columns. A column that only has its heading is omitted, and so is a table without rows. */
+export function alignColumns(heading: readonly string[], rows: readonly (readonly string[])[]): string[] {
+  if (rows.length === 0) return []
+  const measure = (cell = '') => stripVTControlCharacters(cell).length
+  const used = [...heading.keys()].filter(at => rows.some(row => row[at]))
+  const all = [heading, ...rows]
+  const widths = used.map(at => findMax(all, row => measure(row[at])))
+  return all.map(row =>
+    used
+      .map((at, column) => (row[at] ?? '') + ' '.repeat((widths[column] ?? 0) - measure(row[at])))
+      .join('   ')
+      .trimEnd(),
+  )
+}
+
+/** The first items, and a line about the rest. */
+export function cutList<Item>(
+  items: readonly Item[],
+  most: number,
+  noun: string,
+  { isVerbose }: Style,
+): { readonly shown: readonly Item[]; readonly rest: readonly string[] } {
+  if (isVerbose || items.length <= most + 1) return { shown: items, rest: [] }
+  return { shown: items.slice(0, most), rest: [`${count(items.length - most, `more ${noun}`)}: use -v`] }
+}

@@ -1,0 +1,146 @@
+import { type Action, groupAlike, orderBy } from '@lvs/checks/core'
+import { type Gap, type State, severity, spellAction, spellHint } from '@lvs/plugin'
+import { cleanCommand, cleanStep, paint } from '@lvs/plugin/runner'
+import { clean, count } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import type { Concern } from '#model/problem.ts'
+import {
+  isAllowed,
+  listPrecedents,
+  listUnseen,
+  type Prediction,
+  type Step,
+  stateOf,
+} from '#predict/prediction.ts'
+import { describeBroken, lowerFirst } from '#predict/words.ts'
+import type { Refusal } from '#site/options/refusal.ts'
+import type { Predicted } from '#what-if.ts'
+import { alignColumns, cutList, renderFailures, renderServices, renderVips } from './tables.ts'
+import { describeLimit, findVerdict, type Style, verdicts } from './verdict.ts'
+
+const most = { concerns: 4, changes: 20, gaps: 6 }
+
+/** The verdict comes first. Sentences are not wrapped, so that commands can be pasted. */
+export function renderText({ cluster, predictions }: Predicted, style: Style): string {
+  const blocks = style.isTable
+    ? renderAll(predictions, cluster, style)
+    : predictions.flatMap(each => renderOne(each, cluster, style))
+  // The first line is about all failures, or about the first question.
+  const isGood = (style.isTable ? predictions : predictions.slice(0, 1)).every(isAllowed)
+  const limit = isGood ? describeLimit(cluster) : undefined
+  const [[first = '', ...more] = [], ...others] = blocks.filter(({ length }) => length > 0)
+  const head = limit === undefined ? first : `${first} (${limit})`
+  return joinBlocks([[head, ...more], ...others, renderGaps(predictions, style)])
+}
+
+export function renderRefusal({ message, hint }: Refusal, style: Pick<Style, 'colour'>): string {
+  return joinBlocks([[label('UNKNOWN', message, style), ...renderActions(hint ?? [])]])
+}
+
+function joinBlocks(blocks: readonly (readonly string[])[]): string {
+  return `${blocks.flatMap(lines => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n')}\n`
+}
+
+function label(state: State, text: string, style: Pick<Style, 'colour'>): string {
+  return `${paint(state, style, verdicts[state])}: ${clean(text)}`
+}
+
+function renderAll(
+  predictions: readonly Prediction[],
+  { services }: Cluster,
+  style: Style,
+): (readonly string[])[] {
+  const isSafe = findVerdict(predictions) === 'OK'
+  const headline = label(
+    'OK',
+    `${services.length === 0 ? 'the VIPs have a director' : 'clients are served'} after each of ${count(predictions.length, 'single failure')}`,
+    style,
+  )
+  return [
+    isSafe ? [headline, ...renderPrecedents(predictions)] : [],
+    ...renderConcerns(predictions, style),
+    renderFailures(predictions, style),
+  ]
+}
+
+function renderOne(prediction: Prediction, cluster: Cluster, style: Style): (readonly string[])[] {
+  const { condition, outcome, broken, notes, concerns } = prediction
+  const state = stateOf(prediction)
+  const isBlind = concerns.some(({ rule, about }) => rule === 'cannot-predict' && about.vips === undefined)
+  const connections = broken === undefined ? [] : [describeBroken(broken)]
+  return [
+    state === 'OK'
+      ? [label(state, `if ${condition}, ${outcome}`, style), ...renderPrecedents([prediction])]
+      : [],
+    ...renderConcerns([prediction], style),
+    renderChanges(prediction, style),
+    ...(isBlind
+      ? []
+      : [
+          renderVips(prediction, style),
+          renderServices(prediction, cluster, style),
+          [...connections, ...notes, ...(state === 'OK' ? [] : listPrecedents([prediction]))].map(clean),
+        ]),
+    renderSteps(prediction.steps ?? []),
+  ]
+}
+
+function renderPrecedents(predictions: readonly Prediction[]): string[] {
+  return listPrecedents(predictions).map(each => clean(`because: ${each}`))
+}
+
+/** One mistake that shows in several failures is one block. */
+function renderConcerns(predictions: readonly Prediction[], style: Style): (readonly string[])[] {
+  const all = predictions
+    .flatMap(({ condition, concerns }) => concerns.map(concern => ({ condition, concern })))
+    .toSorted(orderBy(each => severity(each.concern.state)))
+  const keyOf = ({ rule, state, because, text }: Concern) =>
+    `${rule} ${state} ${because ?? ''} ${style.isTable && because ? '' : text}`
+  const alike = groupAlike(all, ({ concern }) => keyOf(concern))
+  const { shown, rest } = cutList(alike, most.concerns, 'finding', style)
+  const blocks = shown.map(same => {
+    const [{ condition, concern }] = same
+    const { state, text, because, actions, location } = concern
+    const others = new Set(same.map(each => each.condition)).size - 1
+    const sentence = `if ${condition}, ${text}${others === 0 ? '' : ` (and in ${count(others, 'more failure')})`}`
+    return [
+      state === 'OK' ? `advice: ${clean(sentence)}` : label(state, sentence, style),
+      ...(because === undefined ? [] : [clean(`because: ${because}`)]),
+      ...renderActions(actions, location),
+    ]
+  })
+  return [...blocks, rest]
+}
+
+function renderActions(actions: readonly Action[], place?: string): string[] {
+  const where = (text: string, at: number) => (at === 0 && place !== undefined ? `${text} (${place})` : text)
+  const lines = actions.map(({ kind, text, command, isAlternative, isLasting }, at) => {
+    const start = isLasting ? 'to keep it' : isAlternative ? 'or' : kind === 'fix' ? 'fix it' : 'look next'
+    const words: string = clean(`${start}: ${where(lowerFirst(text), at)}`)
+    return command === undefined ? words : `${words}: ${cleanCommand(command)}`
+  })
+  return lines.length === 0 && place !== undefined ? [clean(`where: ${place}`)] : lines
+}
+
+function renderChanges({ changes = [], question }: Prediction, style: Style): string[] {
+  const { shown, rest } = cutList(changes, most.changes, 'line', style)
+  const rows = shown.map(({ effect, subject, detail }) =>
+    [effect, detail ? `${subject}: ${detail}` : subject].map(clean),
+  )
+  return [...alignColumns([clean(`on ${question.host}`), ''], rows), ...rest]
+}
+
+function renderSteps(steps: readonly Step[]): string[] {
+  const rows = steps.flatMap(({ status, action, detail }, at) => [
+    [`${at + 1}.`, status, cleanStep(spellAction(action), action.command)],
+    ...(detail === undefined ? [] : [['', '', clean(`(${detail})`)]]),
+  ])
+  return alignColumns(['', '', ''], rows).slice(1)
+}
+
+function renderGaps(predictions: readonly Prediction[], style: Style): string[] {
+  const { shown, rest } = cutList(listUnseen(predictions), most.gaps, 'gap', style)
+  const describe = ({ subject, reason, actions }: Gap) =>
+    clean([`not seen: ${subject}: ${reason}`, spellHint(actions) ?? []].flat().join('. '))
+  return [...shown.map(describe), ...rest]
+}

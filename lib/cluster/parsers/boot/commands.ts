@@ -1,0 +1,116 @@
+import { parseAddress } from '@lvs/checks/core'
+
+/** Something that a command or a setting does to a host. */
+export interface Change {
+  /** `lease`: an interface asks DHCP. `mention`: a word in a text that the agent cannot follow. */
+  readonly kind:
+    | 'address'
+    | 'interface'
+    | 'gateway'
+    | 'lease'
+    | 'setting'
+    | 'module'
+    | 'service'
+    | 'program'
+    | 'rules'
+    | 'mention'
+  /** `*` for all addresses of an interface. */
+  readonly name: string
+  /** The interface that an address or `up` needs, the value of a setting, the words of a program, or the text of rules. */
+  readonly value?: string | undefined
+  readonly isUndone?: true
+  /** Even a boot that certainly reaches it may not leave it behind. */
+  readonly isUnsure?: true
+}
+
+/** The forms that the tests have booted, and those that undo them. */
+const forms: readonly (readonly [RegExp, (...parts: string[]) => Change[]])[] = [
+  [
+    /^ip (?:-[46] )?a(?:dd?r?|ddress)? (?:a|add|replace) (?:dev (\S+) )?(\S+)((?: (?:dev \S+|label \S+|(?:brd|broadcast) [\d.+]+|scope (?:host|global)|nodad|noprefixroute|preferred_lft \d+))*)$/,
+    (first, address, rest) => {
+      const device: string = first || (/ dev (\S+)/.exec(rest)?.[1] ?? '')
+      const label: string = /label (\S+)/.exec(rest)?.[1] ?? device
+      return label.split(':')[0] === device.split(':')[0] && label.length < 16
+        ? addAddress(address, label)
+        : []
+    },
+  ],
+  [/^ip (?:-[46] )?r(?:o|oute)? (?:add|replace) local (\S+) dev (lo)(?: table local)?$/, addAddress],
+  [
+    /^ifconfig (\S+) (?:inet )?([\d./]+)(?: (?:netmask [\d.]+|broadcast [\d.]+|-arp|up))*$/,
+    (label, address) => [removeAddress('*', label), ...addAddress(address, label), raiseInterface(label)],
+  ],
+  [/^ip (?:-\w+ )*[ar]\w* d\w* (?:dev \S+ |local )?([^\s/]+)/, address => [removeAddress(address)]],
+  [/^ip (?:-\w+ )*a\w* f\w* (?:dev |label )?(\S+)/, device => [removeAddress('*', device)]],
+  [/^ifconfig (\S+) (?:.* )?down$|^ifdown (\S+)$/, (one, other) => [removeAddress('*', one || other)]],
+  [
+    /^ip l(?:ink)? add (?:link \S+ )?(?:name |dev )?(\S+) (?:link \S+ )?(up )?type \w/,
+    (name, up) => [up ? { kind: 'interface', name } : makeInterface(name)],
+  ],
+  [
+    /^ip l(?:ink)? set (?:dev )?(\S+) up$|^ifconfig (\S+) up$/,
+    (one, other) => [raiseInterface(one || other)],
+  ],
+  [/^ip l\w* d\w* (?:dev )?(\S+)/, name => [{ kind: 'interface', name, isUndone: true }]],
+  [/^ip (?:-[46] )?r(?:o|oute)? (?:add|replace) default via (\S+)(?: dev \S+| onlink)*$/, tryGateway],
+  [/^route add default gw (\S+)$/, tryGateway],
+  [/^modprobe (?:-[aq-] )*([\w -]+)$/, names => names.split(' ').map(loadModule)],
+]
+
+/** Empty for a form that the agent does not know. */
+export function listChanges(command: string): Change[] {
+  for (const [pattern, read] of command.length > 500 ? [] : forms) {
+    const parts = pattern.exec(command)
+    if (parts !== null) return read(...parts.slice(1).map(each => each ?? ''))
+  }
+  return []
+}
+
+/** @param text with or without the length of its prefix */
+export function addAddress(text: string, device: string): Change[] {
+  const [, bare = '', length = '0'] = /^([^/]+)(?:\/(\d{1,3}))?$/.exec(text) ?? []
+  const address = parseAddress(bare)
+  const isValid: boolean = device !== '' && Number(length) <= (address?.family === 4 ? 32 : 128)
+  return address !== undefined && isValid ? [{ kind: 'address', name: address.text, value: device }] : []
+}
+
+function removeAddress(text: string, device?: string): Change {
+  const kind = text === 'default' ? 'gateway' : 'address'
+  return { kind, name: parseAddress(text)?.text ?? '*', value: device, isUndone: true }
+}
+
+export function addGateway(text: string): Change[] {
+  const address = parseAddress(text)
+  return address === undefined ? [] : [{ kind: 'gateway', name: address.text }]
+}
+
+/** The command fails if it runs before the interface has its address. */
+function tryGateway(text: string): Change[] {
+  return addGateway(text).map(each => ({ ...each, isUnsure: true }))
+}
+
+export function loadModule(name: string): Change {
+  return { kind: 'module', name: name.replaceAll('-', '_') }
+}
+
+/** The kernel makes these tunnels when a program names them. */
+export const ownTunnels: readonly string[] = ['tunl0', 'ip6tnl0']
+
+/** It is of no use until something brings it up. */
+export function makeInterface(name: string): Change {
+  return { kind: 'interface', name, isUnsure: true }
+}
+
+export function raiseInterface(label: string): Change {
+  const [name = ''] = label.split(':')
+  return { kind: 'interface', name, value: name }
+}
+
+/** The names and addresses in any text. */
+export function listWords(text: string): string[] {
+  return [...new Set(text.split(/[^\w.:@-]+/))].flatMap(word =>
+    word === ''
+      ? []
+      : (parseAddress(word.replace(/^([\d.]{7,15}):\d+$/, '$1'))?.text ?? word.replace(/:$/, '')),
+  )
+}

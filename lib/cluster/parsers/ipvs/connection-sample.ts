@@ -1,0 +1,109 @@
+import {
+  type Connection,
+  formatPlace,
+  parseConnections,
+  parseFlows,
+  parseTemplates,
+} from '@lvs/checks/parsers'
+
+/** A TCP connection without the address of its client. */
+export interface Print {
+  /** `192.0.2.10:80` */
+  readonly virtual: string
+  /** The address of its real server. */
+  readonly server: string
+  /** `idle`: established, and silent for some seconds. `busy`: established. `closed`: it has just ended. */
+  readonly kind: 'idle' | 'busy' | 'closed'
+  /** Four hexadecimal digits, the same on each director. */
+  readonly fingerprint: string
+}
+
+export interface ConnectionSample {
+  /** Absent if they are too many. */
+  readonly prints?: readonly Print[]
+  readonly idleShare: number
+  /** Connections that have ended here some seconds ago. */
+  readonly ended: number
+  readonly endedCopies: number
+  readonly remembered: readonly (readonly [address: string, clients: number, seconds: number])[]
+  readonly flows: readonly (readonly [address: string, entries: number])[]
+}
+
+/** A copy waits up to 3 s for its packet to fill. The rest allows for agents that start at different moments. */
+const settling = 6
+/** An agent may read its list so much later than another one. */
+const lateness = 15
+const mostPrints = 1_000
+
+/** What two directors need to compare their lists of connections, from the text of `/proc/net/ip_vs_conn_sync`. */
+export function summarizeConnections(
+  text: string,
+  own: readonly Connection[] = parseConnections(text),
+): ConnectionSample {
+  // A copy stays marked as one after a failover, although this director forwards it.
+  const copies = parseConnections(text, 'SYNC')
+  const all = [...own, ...copies]
+  const silenceOf = measureSilence(all)
+  const { established = [], closed = [] } = Object.groupBy(all, ({ state }) =>
+    state === 'ESTABLISHED' ? 'established' : closing.has(state) ? 'closed' : 'other',
+  )
+  const isIdle = (each: Connection) => silenceOf(each) >= settling
+  const recent = closed.filter(each => silenceOf(each) < lateness)
+  // The copy of an entry that ends soon may be gone when the other agent looks.
+  const hasEnded = (each: Connection) => closing.has(each.state) && each.left > lateness
+  const print = (each: Connection, kind: Print['kind']): Print => ({
+    virtual: formatPlace(each.virtual),
+    server: formatPlace(each.server),
+    kind,
+    fingerprint: makeFingerprint(each),
+  })
+  return {
+    prints:
+      established.length + recent.length > mostPrints
+        ? undefined
+        : [
+            ...established.map(each => print(each, isIdle(each) ? 'idle' : 'busy')),
+            ...recent.map(each => print(each, 'closed')),
+          ],
+    idleShare: Math.floor((100 * established.filter(isIdle).length) / Math.max(1, established.length)) / 100,
+    ended: own.filter(each => hasEnded(each) && isIdle(each)).length,
+    endedCopies: copies.filter(({ state }) => closing.has(state)).length,
+    flows: [...Map.groupBy(parseFlows(text), each => each)].map(([server, own]) => [
+      formatPlace(server),
+      own.length,
+    ]),
+    remembered: [...Map.groupBy(parseTemplates(text), ({ server }) => server)].map(([server, clients]) => [
+      formatPlace(server),
+      clients.length,
+      clients.reduce((most, { left }) => Math.max(most, left), 0),
+    ]),
+  }
+}
+
+/** IPVS copies each change to one of these states. */
+const closing: ReadonlySet<string> = new Set(['FIN_WAIT', 'TIME_WAIT', 'CLOSE_WAIT', 'CLOSE'])
+
+/** The default timeouts of the states that last. */
+const usualTimeouts: Readonly<Record<string, number>> = { ESTABLISHED: 900, FIN_WAIT: 120, TIME_WAIT: 120 }
+
+/**
+ * The least time since the last packet of a connection, which is also its least age. The list only shows the time that is left,
+ * and only root may read the timeouts. But a timeout is a round number, and at least as long as any time that is left.
+ */
+function measureSilence(all: readonly Connection[]): (connection: Connection) => number {
+  const timeouts = new Map<string, number>()
+  for (const [state, own] of Map.groupBy(all, each => each.state)) {
+    const most = own.reduce((longest, { left }) => Math.max(longest, left), 0)
+    const usual = Object.hasOwn(usualTimeouts, state) ? (usualTimeouts[state] ?? 0) : 0
+    timeouts.set(state, most > 0.85 * usual && most <= usual ? usual : Math.ceil(most / 10) * 10)
+  }
+  return ({ state, left }) => (timeouts.get(state) ?? left) - left
+}
+
+/** 16 bits of FNV-1a. A third of all addresses has a port that leads to the same value, so it cannot confirm a guess. */
+function makeFingerprint({ client, port, virtual }: Connection): string {
+  const text = `${client} ${port} ${virtual}`
+  let hash = 0x81_1c_9d_c5
+  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x1_00_01_93)
+  return (((hash >>> 16) ^ hash) & 0xff_ff).toString(16).padStart(4, '0')
+}

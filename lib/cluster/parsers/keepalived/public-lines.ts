@@ -1,0 +1,74 @@
+/** The lines that keepalived reads, each with the part that cannot be a secret. */
+
+import { type Mark, parseAddress } from '@lvs/checks/core'
+import { findSecret, type Parsed, type Statement, textOf } from '@lvs/checks/parsers'
+
+export interface PublicLine {
+  /** Empty for a line of a list, such as a VIP or a route. */
+  readonly keyword: string
+  /** The words after the keyword. They must not leave this host. */
+  readonly whole: string
+  /** Their beginning, which may. */
+  readonly shown: string
+  readonly mark: Mark
+  readonly block?: readonly PublicLine[] | undefined
+}
+
+/** An advert contains this many characters of auth_pass. */
+export const passwordLength = 8
+
+/** Any word after these keywords, or in these blocks, may be a secret. So may a number. */
+const secret = /^(?:authentication|auth_hmac|SSL|payload|require_reply|regex|digest|process|password)$/
+
+/** These begin with a path. All that follows it may be a secret. */
+const withPath =
+  /^(?:path|misc_path|file|(?:\w+_)?script|notify(?!_priority)\w*|quorum_(?:up|down)|\w+_(?:dir|directory|file|fifo))$/
+
+/** The values of these keywords are names, and so are the lines of these lists. Of all others, only numbers and addresses are shown. */
+const withNames: ReadonlySet<string> = new Set(
+  `vrrp_instance vrrp_sync_group vrrp_script vrrp_track_process vrrp_track_file track_file track_group bfd_instance
+  virtual_server virtual_server_group real_server group track_script track_interface track_process track_bfd interfaces
+  virtual_ipaddress virtual_ipaddress_excluded virtual_routes virtual_rules static_ipaddress static_routes static_rules
+  unicast_peer interface default_interface bind_if use_vmac use_ipvlan vrf state weight router_id instance net_namespace
+  net_namespace_ipvs nftables nftables_ipvs vrrp_iptables lvs_sync_daemon lvs_timeouts lb_algo lvs_sched lb_kind lvs_method
+  sorry_server_lvs_method protocol ip_family persistence_engine virtualhost script_user user type`.split(
+    /\s+/,
+  ),
+)
+
+/** Both the VRRP process and the checker process read these blocks. */
+const shared = /^(?:(?:vrrp_)?track_file|bfd_instance)$/
+
+export function listPublicLines({ parent, vrrp, checker }: Parsed['trees']): PublicLine[] {
+  const own = checker.statements.filter(({ keyword }) => !shared.test(keyword))
+  return [...parent.statements, ...vrrp.statements, ...own].flatMap(each => readStatement(each, false))
+}
+
+function readStatement({ keyword, words, raw, block }: Statement, isInSecret: boolean): PublicLine[] {
+  if (block?.kind === 'skipped') return []
+  const isSecret = isInSecret || secret.test(keyword)
+  // The model has the checksum of the same characters, so another one reveals nothing more.
+  const whole =
+    keyword === 'auth_pass' ? (words[1]?.text ?? '').slice(0, passwordLength) : textOf(words.slice(1))
+  const lines = block?.statements.flatMap((each): PublicLine[] => {
+    if (block.kind === 'statements') return readStatement(each, isSecret)
+    const line: string = textOf(each.words)
+    return [
+      { keyword: '', whole: line, shown: findPublic(keyword, line, each.raw), mark: each.words[0].mark },
+    ]
+  })
+  const shown: string = isSecret ? '' : findPublic(keyword, whole, raw)
+  return [{ keyword, whole, shown, mark: words[0].mark, block: lines }]
+}
+
+/** The beginning of a value that cannot be a secret. */
+function findPublic(keyword: string, text: string, raw: string): string {
+  if (withPath.test(keyword) && !withNames.has(keyword)) {
+    const path = /^\/[\w./+-]{0,200}/.exec(text)?.[0] ?? ''
+    return findSecret(`path ${path}`) === undefined ? path : ''
+  }
+  const isName = withNames.has(keyword) && /^[\w .:/[\]-]*$/.test(text)
+  const isNumber = (each: string) => /^(?:[\d.-]+|on|off|true|false|yes|no)$/.test(each) || parseAddress(each)
+  const isPlain = text.length <= 200 && (isName || text.split(' ').every(isNumber))
+  return isPlain && findSecret(raw) === undefined ? text : ''
+}

@@ -1,0 +1,99 @@
+import { makeChecksum } from '@lvs/checks/core'
+import {
+  type Checker,
+  configurationSchema,
+  type DescribedChecker,
+  type DescribedInstance,
+  type DescribedModel,
+  keepDeclared,
+  type Page,
+} from '@lvs/checks/parsers'
+import { passwordLength } from './public-lines.ts'
+import { findPublicQuestion } from './public-question.ts'
+
+/** It only has these keys if this host has read its file. In a description, their absence proves nothing. */
+export type KnownChecker = DescribedChecker & Pick<Checker, 'question' | 'source'>
+
+const errorStatuses: readonly number[] = Array.from({ length: 200 }, (_, at) => 400 + at)
+
+/** Replaces passwords and keys by checksums. Removes all that may contain one: scripts, queries, and most payloads of health checks. */
+export function withoutSecrets(model: DescribedModel): DescribedModel {
+  return keepDeclared(configurationSchema, {
+    ...model,
+    instances: model.instances.map(hideInInstance),
+    virtualServers: model.virtualServers.map(block => ({
+      ...block,
+      realServers: block.realServers.map(server => ({
+        ...server,
+        checkers: server.checkers.map(each => ({ ...hideInChecker(each), edition: makeEdition(each) })),
+      })),
+    })),
+  })
+}
+
+function hideInInstance({
+  authentication,
+  hmac,
+  hmacSecrets,
+  ...instance
+}: DescribedInstance): DescribedInstance {
+  return {
+    ...instance,
+    authentication: authentication && {
+      ...authentication,
+      password: makeChecksum(authentication.password.slice(0, passwordLength)),
+    },
+    hmac: hmac && {
+      ...hmac,
+      keys: hmac.keys.map(({ id, mark, bytes }) => ({ id, mark, bytes: bytes && makeChecksum(bytes) })),
+    },
+    hmacSecrets: hmacSecrets && [],
+  }
+}
+
+/** A path ends with `?` if a part was cut off, so that the monitoring host knows it. People also put headers into both values. */
+export function hideInChecker({
+  subject,
+  virtualHost,
+  question,
+  ...checker
+}: KnownChecker): DescribedChecker {
+  const isPath = /^(?:HTTP|SSL)_GET$/.test(checker.type) && subject?.startsWith('/')
+  const publicQuestion = findPublicQuestion(question)
+  return {
+    ...checker,
+    ...(publicQuestion && { publicQuestion }),
+    ...(question?.kind === 'http' && {
+      pageCount: question.pages.length,
+      comparesPage: question.pages.some(({ digest, hasRegex }) => digest !== undefined || hasRegex === true),
+      ...describeErrors(question.pages[0]),
+    }),
+    subject: isPath ? subject?.replace(/[?#;&\s\\].*/s, '?') : undefined,
+    virtualHost: /^[\w.:[\]-]+$/.test(virtualHost ?? '') ? virtualHost : undefined,
+  }
+}
+
+function describeErrors(page: Page | undefined): Pick<DescribedChecker, 'acceptedErrors'> {
+  const acceptedErrors: number[] = errorStatuses.filter(code =>
+    page?.status.some(([first, last]) => first <= code && code <= last),
+  )
+  return acceptedErrors.length === 0 ? {} : { acceptedErrors }
+}
+
+/** It covers what keepalived compares at a reload, except for what a description shows anyway. */
+export function makeEdition(checker: KnownChecker): string {
+  const { question, source } = checker
+  if (question?.kind !== 'http')
+    return makeChecksum(
+      JSON.stringify([source, question?.kind === 'udp' ? {} : { ...question, account: undefined }]),
+    )
+  const { subject, virtualHost } = hideInChecker(checker)
+  const pages = question.pages.map(({ path, host, status, digest, hasRegex }) => [
+    path === subject || path,
+    host === virtualHost || host,
+    status,
+    digest,
+    hasRegex,
+  ])
+  return makeChecksum(JSON.stringify([source, pages]))
+}

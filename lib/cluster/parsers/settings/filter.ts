@@ -1,0 +1,109 @@
+/** A summary of the packet filter: its policies and rules, without bans, and without the chains that programs keep changing. */
+import { omission, type Setting, withChecksum } from '@lvs/checks/core'
+import {
+  type Chain,
+  describeRule,
+  listValues,
+  overlaps,
+  programIn,
+  type FirewallRule as Rule,
+  type Ruleset,
+  type Span,
+  spanOf,
+} from '@lvs/checks/parsers'
+
+const managed: RegExp =
+  /\b(?:f2b|fail2ban|crowdsec|sshguard|keepalived|kube-|cali-|cilium|cni-|docker(?!-user))/i
+
+/** A longer chain only shows that it has changed. */
+const mostRules: number = 300
+const fewBans: number = 10
+
+/** @param networks those of this host. A ban of a neighbour counts, because that may be a director. */
+export function listFilterSettings(ruleset: Ruleset, networks: readonly string[]): Setting[] {
+  const near: Span[] = networks.map(spanOf)
+  return ruleset.flatMap((chain): Setting[] => {
+    if (managed.test(`${chain.table} ${chain.name}`)) return []
+    const name: string = nameChain(chain)
+    const isList: boolean =
+      chain.rules.filter(dropsSenders).flatMap(each => listValues(each.conditions, 'source')).length > fewBans
+    const rules = chain.rules.flatMap((rule): Setting | [] => {
+      const kept: Rule | undefined = withoutBans(rule, near, isList)
+      const isManaged: boolean = rule.actions.some(each => 'chain' in each && managed.test(each.chain))
+      if (kept === undefined || isManaged || rule.text === '') return []
+      return {
+        name: `${name} rule`,
+        value: spellRule(kept, chain),
+        label: labelSnat(rule),
+        isItem: true,
+        isOrdered: true,
+      }
+    })
+    const summarize = (): Setting => ({
+      name,
+      value: withChecksum(`${rules.length} rules`, rules.map(({ value }) => value).join()),
+    })
+    // A table appears as soon as somebody lists it, so an empty chain that accepts is not a setting.
+    return [
+      ...(chain.base?.drops ? [{ name: `${name} policy`, value: 'DROP' }] : []),
+      ...(rules.length > mostRules ? [summarize()] : rules),
+    ]
+  })
+}
+
+/** Only for a rule that translates all packets of its senders. */
+function labelSnat({ conditions, actions }: Rule): string | undefined {
+  const isGeneral: boolean = conditions.every(({ on, not }) =>
+    not ? on !== 'source' : ['source', 'in', 'out', 'family'].includes(on),
+  )
+  return isGeneral && actions.some(each => each.do === 'source')
+    ? ['SNAT', ...listValues(conditions, 'source')].join(' ')
+    : undefined
+}
+
+/** The senders whose address this rule translates: none stands for all. undefined for any other setting. */
+export function readTranslated({ label = '' }: Setting): string[] | undefined {
+  const [kind, ...senders] = label.split(' ')
+  return kind === 'SNAT' ? senders : undefined
+}
+
+function nameChain({ table, name }: Chain): string {
+  const [program = '', ...rest] = table.split(' ')
+  return `${/^ip6?tables/.test(program) ? programIn(program, rest) : table} ${name}`
+}
+
+function dropsSenders({ conditions, actions }: Rule): boolean {
+  return actions.some(each => each.do === 'drop') && conditions.some(({ on, not }) => on === 'source' && !not)
+}
+
+/** undefined if it only drops the packets of some strangers. Outside a long list, a whole network is a setting. */
+function withoutBans(rule: Rule, near: readonly Span[], isList: boolean): Rule | undefined {
+  if (!dropsSenders(rule)) return rule
+  const values: string[] = listValues(rule.conditions, 'source').filter(value => {
+    const span: Span = spanOf(value)
+    return (!isList && span.first !== span.last) || near.some(each => overlaps(each, span))
+  })
+  if (values.length === 0) return undefined
+  const conditions = rule.conditions.map(each =>
+    each.on === 'source' && !each.not ? { ...each, values } : each,
+  )
+  return { ...rule, conditions }
+}
+
+const freeText: RegExp = /(--(?:hex-)?string) (?:"(?:\\.|[^"\\])*"|\S+)/g
+const comment: RegExp = /-m comment --comment (?:"(?:\\.|[^"\\])*"|\S+) ?/g
+
+function spellRule(rule: Rule, { table }: Chain): string {
+  // These programs only show a handle, which changes with each reload.
+  if (/^(?:nft|tc) /.test(table)) {
+    const words: string = describeRule(rule)
+    const isComplete: boolean = !words.includes(omission) && !rule.actions.some(each => each.do === 'mark')
+    return isComplete ? words : withChecksum(words, JSON.stringify([rule.conditions, rule.actions]))
+  }
+  const whole: string = rule.text
+    .slice(0, 2_000)
+    .replace(comment, '')
+    .replace(/ -m (?:tcp|udp)\b/, '')
+  const shown: string = whole.replace(freeText, `$1 ${omission}`)
+  return shown === whole ? shown : withChecksum(shown, whole)
+}

@@ -1,0 +1,59 @@
+/** The lines of keepalived.conf as settings. */
+import { formatEndpoint, omission, parseAddress, type Setting, withChecksum } from '@lvs/checks/core'
+import { listFiles, type ReadConfig, type Sources } from '@lvs/checks/parsers'
+import { listPublicLines, type PublicLine } from '../keepalived/public-lines.ts'
+
+const ofOneDirector: RegExp =
+  /^(?:priority|state|nopreempt|preempt_delay|router_id|notification_email_from|smtp_helo_name)$/
+
+export function listKeepalivedSettings({ parsed }: ReadConfig, sources: Sources): Setting[] {
+  return [...listPublicLines(parsed.trees).flatMap(toSettings), ...listUnknownLines(parsed, sources)]
+}
+
+function toSettings(own: PublicLine): Setting[] {
+  const { keyword: name, shown, whole, mark, block } = own
+  // The lines of a list get its keyword. keepalived joins all blocks of global_defs.
+  if (shown === '' && block !== undefined && (name === 'global_defs' || block[0]?.keyword === ''))
+    return block.flatMap(each => toSettings({ ...each, keyword: each.keyword || name }))
+  const value: string = shown === whole ? joinEndpoint(name, shown) : withChecksum(shown + omission, whole)
+  return [
+    {
+      name,
+      value,
+      label: name === 'virtual_server' ? value + describeProtocol(own) : undefined,
+      block: block?.flatMap(toSettings),
+      file: mark.file,
+      line: mark.line,
+      isOwn: ofOneDirector.test(name),
+    },
+  ]
+}
+
+function joinEndpoint(keyword: string, value: string): string {
+  if (!keyword.endsWith('_server')) return value
+  const [, written = '', port] = /^(\S+) (\d+)$/.exec(value) ?? []
+  const address: string | undefined = parseAddress(written)?.text
+  return address === undefined ? value : formatEndpoint(address, Number(port))
+}
+
+function describeProtocol({ block = [] }: PublicLine): string {
+  const protocol: string =
+    block.findLast(({ keyword }) => keyword === 'protocol')?.shown.toLowerCase() ?? 'tcp'
+  return protocol === 'tcp' ? '' : `/${protocol}`
+}
+
+/** A later keepalived may understand them. */
+function listUnknownLines({ diagnostics }: ReadConfig['parsed'], sources: Sources): Setting[] {
+  const marks = diagnostics.flatMap(({ rule, mark }) => (rule === 'unknown-keyword' && mark) || [])
+  if (marks.length === 0) return []
+  const texts = new Map(listFiles(sources).map(({ path, text }) => [path, text]))
+  return [...Map.groupBy(marks, ({ file }) => file)].flatMap(([file, own]) => {
+    const lines: string[] = texts.get(file)?.split('\n') ?? []
+    return own.map(({ line }) => ({
+      name: 'an unknown line',
+      value: withChecksum('', lines[line - 1]?.trim() ?? ''),
+      file,
+      line,
+    }))
+  })
+}

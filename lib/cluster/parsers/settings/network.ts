@@ -1,0 +1,141 @@
+/** The output of ip and tc as settings. It skips whatever comes and goes by itself. */
+
+import { formatEndpoint, type Setting } from '@lvs/checks/core'
+import {
+  type Fields,
+  isObject,
+  objectsIn,
+  overlaps,
+  type Socket,
+  type Span,
+  spanOf,
+  textIn,
+  textsIn,
+} from '@lvs/checks/parsers'
+
+/** Each container, virtual machine and dial-in has an interface with such a name. */
+export const fleetingLink: RegExp = /^(?:(?:veth|cali|lxc|br-)[\da-f]{7,}|(?:vnet|tap|ppp)\d.*|kube-ipvs0)$/
+
+/** Of a VLAN, a bond or a tunnel. The other keys of ip include timers and states. */
+const details: readonly string[] = [
+  'id',
+  'mode',
+  'proto',
+  'local',
+  'remote',
+  'ttl',
+  'miimon',
+  'xmit_hash_policy',
+]
+
+/**
+ * @param links from `ip -j -d address show`
+ * @param queues the output of `tc qdisc show`, if it is known
+ */
+export function listLinkSettings(links: readonly Fields[], queues: string | undefined): Setting[] {
+  const disciplines = Map.groupBy(
+    (queues ?? '').matchAll(/^qdisc (\w+) (\w+): dev (\S+) (?:root|parent \S+)(?: refcnt \d+)?(.{0,200})/gm),
+    ([, , , device]) => device,
+  )
+  return links.map(link => {
+    const name: string = textIn(link.ifname) ?? ''
+    const flags: readonly string[] = textsIn(link.flags)
+    const data: Fields =
+      isObject(link.linkinfo) && isObject(link.linkinfo.info_data) ? link.linkinfo.info_data : {}
+    // The kernel's own disciplines have the handle 0.
+    const chosen: string[] = (disciplines.get(name) ?? []).flatMap(([, kind, handle, , rest = '']) =>
+      handle === '0' ? [] : `${kind}${rest.replace(/ (?:seed|direct_packets_stat) \d+/g, '')}`.trim(),
+    )
+    const values: Fields = {
+      state: flags.includes('UP') ? 'up' : 'down',
+      MTU: link.mtu,
+      ARP: flags.includes('NOARP') ? 'off' : 'on',
+      multicast: flags.includes('MULTICAST') ? 'on' : 'off',
+      master: link.master,
+      txqueuelen: link.txqlen,
+      gso_max_size: link.gso_max_size,
+      'MAC address': link.link_type === 'ether' ? link.address : undefined,
+      qdisc: queues === undefined ? undefined : chosen.join(', ') || 'the default',
+      ...Object.fromEntries(details.map(key => [key, data[key]])),
+    }
+    const block = Object.entries(values).flatMap(([key, value]): Setting | [] =>
+      typeof value === 'string' || typeof value === 'number'
+        ? { name: key, value: `${value}`, isOwn: key === 'MAC address', isOptional: key === 'qdisc' }
+        : [],
+    )
+    return { name: 'interface', value: name, label: name, block }
+  })
+}
+
+export function listAddressSettings(links: readonly Fields[]): Setting[] {
+  return links.flatMap(({ ifname, addr_info }) =>
+    objectsIn(addr_info).flatMap(({ local, prefixlen, temporary }): Setting | [] =>
+      typeof local !== 'string' || typeof prefixlen !== 'number' || temporary || local.startsWith('fe80:')
+        ? []
+        : {
+            name: 'address',
+            value: `${local}/${prefixlen} on ${textIn(ifname)}`,
+            label: local,
+            isItem: true,
+          },
+    ),
+  )
+}
+
+/** keepalived moves its own with the VIPs, and routing daemons follow their peers. */
+const ofDaemon: RegExp = / proto (?:keepalived|18|112|bgp|bird|zebra|ospf|isis|rip|babel|redirect)\b/
+
+/**
+ * The output of `ip route show table all`.
+ * @param networks those of this host. A route that drops the packets for one address elsewhere is a ban.
+ */
+export function parseRouteSettings(text: string, networks: readonly string[]): Setting[] {
+  const near: Span[] = networks.map(spanOf)
+  return splitLines(text.replaceAll('\n\t', ' ')).flatMap((line): Setting | [] => {
+    const followsAddress: boolean = / table local .*proto kernel|^fe80::/.test(line)
+    const [, dropped] = /^(?:blackhole|unreachable|prohibit) ([\da-f.:]+)(?: |$)/.exec(line) ?? []
+    const isBan: boolean = dropped !== undefined && !near.some(each => overlaps(each, spanOf(dropped)))
+    if (followsAddress || isBan || ofDaemon.test(line) || isOfFleetingLink(line)) return []
+    const steady: string = line.replace(
+      / (?:expires \S+|linkdown|dead|pref medium|rt_\w+|proto \w+|nhid \d+)/g,
+      '',
+    )
+    const [, type = '', target, rest = ''] = /^((?!default )[a-z]+ )?(\S+) ?(.*)/.exec(steady) ?? []
+    return { name: `route ${target}`, value: (type + rest).trim() }
+  })
+}
+
+/** The output of `ip rule`. */
+export function parseRuleSettings(text: string, name: string): Setting[] {
+  return splitLines(text).flatMap(line => (ofDaemon.test(line) ? [] : { name, value: line, isItem: true }))
+}
+
+/** The output of `ip neigh show nud permanent`. */
+export function parseNeighbourSettings(text: string): Setting[] {
+  return splitLines(text).flatMap(line => {
+    const [address, ...rest] = line.replace(' PERMANENT', '').split(' ')
+    return isOfFleetingLink(line) ? [] : { name: `permanent neighbour ${address}`, value: rest.join(' ') }
+  })
+}
+
+function splitLines(text: string): string[] {
+  return text.split('\n').flatMap(line => line.slice(0, 500).trim().replace(/\s+/g, ' ') || [])
+}
+
+function isOfFleetingLink(line: string): boolean {
+  return fleetingLink.test(/ dev (\S+)/.exec(line)?.[1] ?? '')
+}
+
+/** From here on, the kernel chooses ports by chance. */
+const firstRandomPort: number = 32_768
+/** Each socket that sends datagrams seems to listen, and resolvers choose any port above this one. */
+const lastUdpPort: number = 1_023
+
+export function listListenerSettings(sockets: readonly Socket[]): Setting[] {
+  const values: string[] = sockets.flatMap(({ protocol, address, port }) =>
+    port >= firstRandomPort || (protocol === 'UDP' && port > lastUdpPort) || address.startsWith('fe80:')
+      ? []
+      : `${protocol} ${formatEndpoint(address, port)}`,
+  )
+  return [...new Set(values)].sort().map(value => ({ name: 'listener', value, isItem: true }))
+}

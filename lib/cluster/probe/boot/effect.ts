@@ -1,0 +1,59 @@
+import type { Flaw } from '@lvs/checks/parsers'
+import { type Change, listWords } from '#parsers/boot/commands.ts'
+import { listLines } from '#parsers/boot/lines.ts'
+
+/** The way on which a boot reaches a line. */
+export interface Origin {
+  /** The unit, job or interface that it belongs to. Only effects of the same task have a known order. */
+  readonly task: string
+  readonly place: string
+  /** The boot certainly reaches it, or would without the obstacle. */
+  readonly isSure: boolean
+  readonly obstacle?: Obstacle | undefined
+}
+
+/** Something that a host does at boot, or would if nothing were in the way. */
+export type Effect = Change & Origin
+
+export const reasons = [
+  ...['disabled', 'masked', 'transient', 'init script disabled', 'not called', 'not automatic'],
+  ...['line ends', 'byte order mark', 'not executable', 'no first line', 'no interpreter'],
+  ...['other value', 'no module', 'not read', 'no restart policy', 'unknown restart policy', 'other file'],
+  ...['unknown form', 'undone', 'failed', 'skipped', 'dotted name', 'run time', 'pasted character'],
+] as const
+
+/** Why a boot does not do what a file says. */
+export interface Obstacle extends Omit<Flaw, 'reason'> {
+  readonly reason: (typeof reasons)[number]
+  /** The unit, file, interface or container that has this obstacle. */
+  readonly name: string
+  /** The other value, the code of a character in hex, the engine of the container, or the program that manages the interface. */
+  readonly detail?: string
+  /** Of a script with a flaw: nothing was found that runs it, so it may be an old copy. */
+  readonly isUnused?: true
+}
+
+const mostEffects = 300_000
+
+/** All that a boot does, in the order in which the agent has found it. */
+export class Effects {
+  readonly all: Effect[] = []
+
+  add(changes: readonly Change[], { task, place, isSure, obstacle }: Origin): void {
+    for (const each of changes)
+      if (each.kind !== 'mention' || this.all.length < mostEffects)
+        this.all.push({ ...each, task, place, isSure: isSure && !each.isUnsure, obstacle })
+  }
+
+  /** The words of a command or a setting whose effect is unknown. */
+  mention(text: string, origin: Origin): void {
+    this.add(
+      listWords(text).map(name => ({ kind: 'mention', name })),
+      { ...origin, isSure: false },
+    )
+  }
+
+  mentionFile(text: string, path: string, origin: Omit<Origin, 'place'>): void {
+    for (const line of listLines(text, path)) this.mention(line.text, { ...origin, place: line.place })
+  }
+}

@@ -1,0 +1,137 @@
+import { posix } from 'node:path'
+import { decodeBytes } from '@lvs/checks/core'
+import {
+  type Failure,
+  type FileFacts,
+  failure,
+  findDistrust,
+  limitSight,
+  matches,
+  type Outcome,
+  type Probes,
+  scriptLimit,
+  success,
+  valueIfOk,
+} from '@lvs/checks/probe'
+import type { Deadline } from '@lvs/plugin'
+import { formatSize, listPastedLines, type PastedLine } from '@lvs/plugin/text'
+import { type Entry, listEntries, listLines } from '#parsers/boot/lines.ts'
+
+/** What a file is for. */
+export type Topic = 'units' | 'scripts' | 'cron' | 'network' | 'firewall' | 'openings' | 'marks' | 'sysctl'
+
+/** A place that may restore something, but that this user has not read. */
+export interface Unread {
+  readonly topic: Topic
+  readonly problem: Failure
+}
+
+const most = { files: 5_000, bytes: 30_000_000, names: 10_000 }
+const bytesOfLine = 100
+
+/** Reads the files of a boot within limits, and keeps a list of those that it could not read. */
+export class BootFiles {
+  readonly unread = new Map<string, Unread>()
+  /** The lines with a lookalike, by their place. */
+  readonly pasted = new Map<string, PastedLine>()
+  readonly probes: Probes
+  readonly deadline: Deadline
+  readonly #folders = new Map<string, Outcome<readonly string[]>>()
+  readonly #texts = new Map<string, Promise<Outcome<string | undefined>>>()
+  readonly #facts = new Map<string, Promise<Outcome<FileFacts>>>()
+  #bytes = 0
+  #distrust: Failure | undefined
+
+  constructor(probes: Probes, deadline: Deadline) {
+    this.probes = probes
+    this.deadline = deadline
+  }
+
+  /** For a path that a script names. Behind the door, closed files stay closed after one that a user may change. */
+  get limitedProbes(): Probes {
+    return limitSight(this.probes, this.#distrust)
+  }
+
+  /** In latin1. undefined for a program in machine code too. Without a topic, a failure does not matter. */
+  async read(path: string, topic?: Topic): Promise<string | undefined> {
+    if (this.#texts.size > most.files || this.#bytes > most.bytes || this.deadline.signal.aborted) {
+      const text = this.deadline.signal.aborted
+        ? 'the time was too short to read all files of the boot'
+        : `the boot has too many files: the limit is ${most.files} files and ${formatSize(most.bytes)}`
+      const problem = failure('timeout', text)
+      this.unread.set('', { topic: 'units', problem })
+      return undefined
+    }
+    const text = await this.#texts.getOrInsertComputed(path, () => readText(path, this.limitedProbes))
+    if (text.ok && text.value !== undefined) this.#distrust ??= await findDistrust(path, this.probes)
+    if (!text.ok) this.#note(path, topic, text)
+    if (!text.ok || text.value === undefined) return undefined
+    for (const each of listPastedLines(decodeBytes(text.value)))
+      if (this.pasted.size < most.files) this.pasted.set(`${path}:${each.line}`, each)
+    // Each use makes an object for each line.
+    this.#bytes += text.value.length + bytesOfLine * text.value.split('\n').length
+    return text.value
+  }
+
+  describe(path: string): Promise<Outcome<FileFacts>> {
+    return this.#facts.getOrInsertComputed(path, () => this.probes.describeFile(path))
+  }
+
+  /** The output of a program that has succeeded. */
+  async ask(program: string, ...argv: readonly string[]): Promise<string | undefined> {
+    const answer = await this.probes.command(program, argv, this.deadline)
+    return answer.ok && answer.value.exitCode === 0 && !answer.value.cut ? answer.value.stdout : undefined
+  }
+
+  /** The settings in files of systemd. */
+  async readEntries(paths: readonly string[], topic: Topic): Promise<Entry[]> {
+    const texts = await Promise.all(paths.map(path => this.read(path, topic)))
+    return paths.flatMap((path, at) => listEntries(listLines(texts[at] ?? '', path)))
+  }
+
+  /** Notes that a list is longer than the check reads, so a fact that it does not find is unknown. */
+  noteExcess(topic: Topic, limit: number, items: string): void {
+    const problem = failure('malformed', `this host has more than the limit of ${limit} ${items}`)
+    this.unread.set(items, { topic, problem })
+  }
+
+  async list(folder: string, topic?: Topic): Promise<readonly string[]> {
+    const known = this.#folders.get(folder)
+    const names = known ?? (await this.limitedProbes.listFolder(folder, most.names))
+    this.#folders.set(folder, names)
+    if (!names.ok) this.#note(folder, topic, names)
+    return valueIfOk(names) ?? []
+  }
+
+  /** The paths for a pattern in the last part. A path without a pattern may not exist. */
+  async expand(pattern: string, topic?: Topic): Promise<string[]> {
+    const { dir, base } = posix.parse(pattern)
+    if (!/[*?[]/.test(base)) return [pattern]
+    return (await this.list(dir, topic))
+      .filter(name => matches(base, name))
+      .map(name => posix.join(dir, name))
+  }
+
+  /** The files `*.conf` of folders such as sysctl.d, by their names. A file hides those with its name in later folders. */
+  async listMerged(folders: readonly string[], topic: Topic, end = 'conf'): Promise<string[]> {
+    const paths = new Map<string, string>()
+    for (const folder of folders)
+      for (const path of await this.expand(`${folder}/*.${end}`, topic))
+        paths.getOrInsert(posix.basename(path), path)
+    return [...paths.keys()].toSorted().flatMap(name => paths.get(name) ?? [])
+  }
+
+  #note(path: string, topic: Topic | undefined, problem: Failure): void {
+    if (topic !== undefined && problem.kind !== 'missing') this.unread.set(path, { topic, problem })
+  }
+}
+
+async function readText(path: string, probes: Probes): Promise<Outcome<string | undefined>> {
+  const start = await probes.readFileStart(path, 4)
+  // A link to /dev/null hides a file on purpose.
+  if (!start.ok) return start.kind === 'malformed' ? success(undefined) : start
+  if (start.value.toString('latin1') === '\x7fELF') return success(undefined)
+  const content = await probes.readFile(path, scriptLimit)
+  if (!content.ok) return content
+  return success(content.value.includes(0) ? undefined : content.value.toString('latin1'))
+}

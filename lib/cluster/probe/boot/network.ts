@@ -1,0 +1,185 @@
+import { posix } from 'node:path'
+import { networkFolders } from '@lvs/checks/core'
+import type { Interface } from '@lvs/checks/parsers'
+import { matches } from '@lvs/checks/probe'
+import { addAddress, addGateway, type Change, makeInterface, raiseInterface } from '#parsers/boot/commands.ts'
+import { type Entry, findValue, isYes, selectEntries } from '#parsers/boot/lines.ts'
+import { connectionFields, parseConnections, parseNetworkd } from '#parsers/boot/network-files.ts'
+import { allHold, type Programs } from './call.ts'
+import type { Origin } from './effect.ts'
+import type { BootFiles } from './files.ts'
+
+const ofNetworkd: readonly string[] = ['/etc', '/run', '/usr/lib', '/lib'].map(
+  root => `${root}/systemd/network`,
+)
+const mostProfiles = 100
+
+/** For each interface, systemd-networkd only applies the first file that matches. */
+export async function startNetworkd(
+  service: Origin,
+  interfaces: readonly Interface[],
+  programs: Programs,
+): Promise<void> {
+  const { files, effects } = programs
+  const isGenerated: boolean = await isNetplanApplied(files)
+  const read = async (end: string): Promise<(readonly [string, Entry[]])[]> => {
+    const all: string[] = await files.listMerged(ofNetworkd, 'network', end)
+    const lasting = all.filter(
+      path => !path.startsWith('/run/') || (isGenerated && path.includes('-netplan-')),
+    )
+    return Promise.all(
+      lasting.map(async path => {
+        const dropIns = await files.listMerged([`${ofNetworkd[0]}/${posix.basename(path)}.d`], 'network')
+        return [path, await files.readEntries([path, ...dropIns], 'network')] as const
+      }),
+    )
+  }
+  const [networks, devices] = [await read('network'), await read('netdev')]
+  const attached: string[] = networks.flatMap(([, entries]) =>
+    entries.flatMap(({ key, value }) =>
+      /^Network\.(?:VLAN|MACVLAN|Tunnel|Bridge|Bond)$/.test(key) ? value : [],
+    ),
+  )
+  for (const [place, entries] of devices) {
+    const [name = '', kind = ''] = ['Name', 'Kind'].map(key => findValue(entries, `NetDev.${key}`))
+    const isMade: boolean = /^(?:bridge|bond|dummy)$/.test(kind) || attached.includes(name)
+    const isSure: boolean = service.isSure && isMade && !entries.some(({ key }) => key.startsWith('Match.'))
+    programs.apply([makeInterface(name)], { ...service, place, isSure })
+  }
+  for (const link of interfaces.filter(({ name }) => programs.devices.has(name))) {
+    const [path, entries = []] = networks.find(([, each]) => fits(each, link) !== false) ?? []
+    if (path === undefined) continue
+    const isManaged: boolean = !entries.some(({ key }) => /^Link\.(?:Unmanaged|ActivationPolicy)$/.test(key))
+    const hasCarrier: boolean =
+      !/^(?:bridge|bond)$/.test(link.kind ?? '') ||
+      attached.includes(link.name) ||
+      isYes(findValue(entries, 'Network.ConfigureWithoutCarrier'))
+    // networkd reads its files as a user of its own.
+    const about = await files.describe(path)
+    const isOpen: boolean =
+      about.ok && ((about.value.mode & 4) > 0 || about.value.group + about.value.owner > 0)
+    const isUp: boolean = service.isSure && fits(entries, link) === true && isManaged && isOpen
+    const isSure: boolean = isUp && hasCarrier
+    programs.apply([raiseInterface(link.name)], { ...service, place: path, isSure: isUp })
+    // Except on lo, it removes the addresses of others.
+    if (link.name !== 'lo' && isManaged && findValue(entries, 'Network.KeepConfiguration') === undefined)
+      effects.add([{ kind: 'address', name: '*', value: link.name, isUndone: true }], {
+        ...service,
+        place: path,
+      })
+    for (const entry of listApplied(entries))
+      programs.apply(readEntry(entry, link.name), { ...service, place: entry.place, isSure })
+  }
+  for (const [, entries] of networks)
+    for (const { key, value, place } of entries)
+      if (/Address|Gateway/.test(key)) effects.mention(value, { ...service, place })
+  // Usually only root may read the files of netplan. But systemd-networkd shows what it has taken from them.
+  const closed: string[] = [...files.unread.keys()].filter(path => path.includes('netplan'))
+  const shown =
+    isGenerated && closed.some(path => path.startsWith('/run/'))
+      ? await files.ask('networkctl', '--json=short', 'list')
+      : ''
+  for (const each of parseNetworkd(shown ?? '') ?? [])
+    programs.apply([each], { ...service, place: networkFolders.netplan })
+  if (isGenerated && shown !== undefined) for (const path of closed) files.unread.delete(path)
+}
+
+/** A boot generates the files in /run again. They stay the same if nobody has changed those of netplan since. */
+export async function isNetplanApplied(files: BootFiles): Promise<boolean> {
+  const listTimes = async (...paths: string[]): Promise<number[]> =>
+    (await Promise.all(paths.map(path => files.describe(path)))).map(each =>
+      each.ok ? each.value.modified : Number.NaN,
+    )
+  const generated = await listTimes(...(await files.expand('/run/systemd/network/*-netplan-*')))
+  const written = await listTimes(
+    networkFolders.netplan,
+    ...(await files.expand(`${networkFolders.netplan}/*.yaml`)),
+  )
+  return generated.length > 0 && Math.max(...written) <= Math.min(...generated)
+}
+
+/** undefined for a condition that the agent does not know. */
+function fits(entries: readonly Entry[], { name, mac = '', kind }: Interface): boolean | undefined {
+  const conditions = Map.groupBy(
+    entries.filter(({ key }) => key.startsWith('Match.')),
+    ({ key }) => key,
+  )
+  const results = [...conditions].map(([key, own]) => {
+    const patterns: string[] = own.flatMap(({ value }) => value.split(' '))
+    if (key === 'Match.MACAddress') return patterns.some(each => each.toLowerCase() === mac)
+    // systemd ships such a file, and no cluster runs on Wi-Fi.
+    if (key === 'Match.WLANInterfaceType') return false
+    if (key === 'Match.Kind') return patterns.some(each => matches(each, kind ?? ''))
+    return key === 'Match.Name' && !patterns.join().includes('!')
+      ? patterns.some(each => matches(each, name))
+      : undefined
+  })
+  return results.length > 0 && allHold(results)
+}
+
+function listApplied(entries: readonly Entry[]): Entry[] {
+  const hasOtherRoutes: boolean = entries.some(({ key, value }) =>
+    key === 'Route.Destination' ? !value.endsWith('/0') : key === 'Route.Table',
+  )
+  const lists = [
+    'Network.Address',
+    'Address.Address',
+    'Network.Gateway',
+    ...(hasOtherRoutes ? [] : ['Route.Gateway']),
+  ]
+  return [
+    ...lists.flatMap(key => selectEntries(entries, key)),
+    ...['Network.DHCP', 'Network.IPForward'].flatMap(key => selectEntries(entries, key).slice(-1)),
+  ]
+}
+
+function readEntry({ key, value }: Entry, device: string): Change[] {
+  if (key.endsWith('.Address')) return addAddress(value, device)
+  if (key.endsWith('.Gateway')) return addGateway(value)
+  if (!isYes(value) && value !== 'ipv4') return []
+  return [
+    key === 'Network.DHCP'
+      ? { kind: 'lease', name: device }
+      : { kind: 'setting', name: 'net/ipv4/ip_forward', value: '1' },
+  ]
+}
+
+/** Only root may read the files of NetworkManager, but every user may ask it. */
+export async function startNetworkManager(service: Origin, programs: Programs): Promise<void> {
+  const { files, effects } = programs
+  const listed = await files.ask('nmcli', '-t', '-e', 'no', '-f', connectionFields, 'connection', 'show')
+  if (listed === undefined && service.obstacle === undefined)
+    for (const path of await files.expand('/etc/NetworkManager/system-connections/*', 'network'))
+      effects.mentionFile((await files.read(path, 'network')) ?? '', path, service)
+  const all = parseConnections(listed ?? '')
+  if (all.length > mostProfiles) files.noteExcess('network', mostProfiles, 'profiles of NetworkManager')
+  const fields =
+    'connection.interface-name,ipv4.method,ipv4.addresses,ipv6.addresses,ipv4.gateway,ipv6.gateway'
+  const profiles = []
+  for (const each of all.slice(0, mostProfiles)) {
+    const shown: string =
+      (await files.ask('nmcli', '-e', 'no', '-g', fields, 'connection', 'show', each.uuid)) ?? ''
+    const [name, method, ...values] = shown.split('\n')
+    profiles.push({ ...each, name: name || each.device, method, values })
+  }
+  for (const { uuid, isAutomatic, device, file, name, method, values } of profiles) {
+    // Of two profiles for one interface, a boot activates only one.
+    const hasRival: boolean = profiles.some(
+      other => other.uuid !== uuid && other.isAutomatic && other.name === name,
+    )
+    const origin: Origin = {
+      ...service,
+      place: file,
+      isSure: service.isSure && device !== '' && !hasRival,
+      obstacle: isAutomatic ? service.obstacle : { reason: 'not automatic', name: uuid, detail: 'nmcli' },
+    }
+    const addresses: string[] = values.slice(0, 2).flatMap(each => each.split(', '))
+    const changes: Change[] = [
+      { kind: 'interface', name },
+      ...(method === 'auto' ? [{ kind: 'lease' as const, name }] : []),
+      ...addresses.flatMap(each => addAddress(each, name)),
+      ...values.slice(2).flatMap(addGateway),
+    ]
+    for (const each of changes) programs.apply([each], origin)
+  }
+}

@@ -1,0 +1,232 @@
+import { posix } from 'node:path'
+import { type Runner, readInterpreter, unknown } from '@lvs/checks/parsers'
+import { findFlaw } from '@lvs/checks/probe'
+import { type Change, listChanges } from '#parsers/boot/commands.ts'
+import { type Assignment, parseSysctlFile, toPath } from '#parsers/boot/sysctl-files.ts'
+import type { BootCall, Programs, Status } from './call.ts'
+import { Effects, type Obstacle, type Origin } from './effect.ts'
+import type { BootFiles } from './files.ts'
+import { loadRules } from './rules.ts'
+import { Script } from './script.ts'
+import { startUnit } from './start-unit.ts'
+import { type KernelFiles, sysctlConf } from './sysctl.ts'
+import type { Services } from './units.ts'
+
+/** A reboot empties these folders. */
+const lostPlace = /^\/(?:proc|sys|dev|run|var\/run|var\/lock|tmp)\//
+const systemFolder = /^(?:\/usr)?\/s?bin$/
+const shells = /^(?:ba|da)?sh$/
+const harmless = /^(?::|true|echo|printf|logger|touch|mkdir|cd|umask|log_\w+_msg)$/
+const mostSteps = 50_000
+
+/** What the programs of a boot do. It knows the forms that the tests have booted, and only notes the words of all others. */
+export class KnownPrograms implements Programs {
+  readonly effects = new Effects()
+  /** The scripts that something calls. */
+  readonly called = new Set<string>()
+  readonly files: BootFiles
+  readonly services: Services
+  /** The interfaces that exist at this moment of the boot. */
+  readonly devices: Set<string>
+  readonly #kernel: KernelFiles
+  readonly #added = new Set<string>()
+  #steps = 0
+
+  constructor(files: BootFiles, services: Services, kernel: KernelFiles, devices: readonly string[]) {
+    this.files = files
+    this.services = services
+    this.#kernel = kernel
+    this.devices = new Set(devices)
+  }
+
+  /** false if scripts call each other without an end. */
+  takeStep(): boolean {
+    if (++this.#steps === mostSteps) this.files.noteExcess('scripts', mostSteps, 'steps in its scripts')
+    return this.#steps < mostSteps && !this.files.deadline.signal.aborted
+  }
+
+  runLine(text: string, call: BootCall): Promise<Status> {
+    return new Script(this, call, 'sh', []).follow(text)
+  }
+
+  async run([program = '', ...words]: readonly string[], call: BootCall, runner: Runner): Promise<Status> {
+    const name: string = posix.basename(program)
+    if (name === 'echo' && call.output?.startsWith('/proc/sys/'))
+      return this.#write(
+        call.output.slice('/proc/sys/'.length),
+        words.filter(each => each !== '-n').join(' '),
+        call,
+      )
+    if (name === 'false' || harmless.test(name)) return name !== 'false'
+    if (/^(?:test|\[)$/.test(name)) return this.#test(name === '[' ? words.slice(0, -1) : words)
+    const path = await this.#find(program, call)
+    const isOfSystem: boolean = typeof path === 'string' && systemFolder.test(posix.dirname(path))
+    const known = path && (await this.#runKnown(isOfSystem ? name : path, words, call))
+    if (known) return known.status
+    const script = path && (await this.#runScript(path, words, call, runner))
+    if (script) return script.status
+    this.effects.mention([program, ...words, call.output].join(' '), call)
+    if (path) this.effects.add([{ kind: 'program', name, value: words.join(' ') }], call)
+    return path === false ? false : undefined
+  }
+
+  /** Notes the changes, and returns whether the kernel accepts them. */
+  apply(changes: readonly Change[], origin: Origin): Status {
+    const [isReal, added] = [origin.obstacle === undefined, changes.filter(({ isUndone }) => !isUndone)]
+    const addresses: Change[] = added.filter(({ kind }) => kind === 'address')
+    const isPossible: boolean = added.every(
+      ({ kind, value }) =>
+        value === undefined ||
+        !/^(?:address|interface)$/.test(kind) ||
+        this.devices.has(value.split(':')[0] ?? ''),
+    )
+    this.effects.add(changes, { ...origin, isSure: origin.isSure && isPossible })
+    for (const { kind, name } of added)
+      if (kind === 'interface' && origin.isSure && isPossible) this.devices.add(name)
+    // `ip address add` fails the second time.
+    const isNew: boolean = addresses.every(({ name }) => !isReal || !this.#added.has(name))
+    if (isReal) for (const { name } of addresses) this.#added.add(name)
+    return (isPossible && isNew && added.length > 0) || undefined
+  }
+
+  async readLasting(path: string, { obstacle }: Origin): Promise<string | undefined> {
+    return isLasting(path) ? this.files.read(path, obstacle === undefined ? 'scripts' : undefined) : undefined
+  }
+
+  /** @param test as for the shell: `-x` */
+  async testFile(test: string, path: string): Promise<Status> {
+    const about = isLasting(path) ? await this.files.describe(path) : undefined
+    if (!about?.ok) return about?.kind === 'missing' ? false : undefined
+    const { type, mode, size } = about.value
+    const results = {
+      '-f': type === 'file',
+      '-d': type === 'directory',
+      '-x': (mode & 0o111) > 0,
+      '-s': size > 0,
+    }
+    return new Map(Object.entries({ ...results, '-e': true, '-r': true })).get(test)
+  }
+
+  async #test(words: readonly string[]): Promise<Status> {
+    const [first = '', second = '', third] = words
+    if (words.some(each => each.includes(unknown))) return undefined
+    if (first === '!') return this.#test(words.slice(1)).then(holds => (holds === undefined ? holds : !holds))
+    if (words.length === 3) return /^!?=$/.test(second) ? (first === third) === (second === '=') : undefined
+    if (words.length !== 2) return undefined
+    return /^-[nz]$/.test(first) ? (second === '') === (first === '-z') : this.testFile(first, second)
+  }
+
+  /** false if the program does not exist. */
+  async #find(program: string, { environment }: BootCall): Promise<string | false | undefined> {
+    const folders: string[] = (environment.get('PATH') ?? '').split(':').slice(0, 20)
+    for (const path of program.includes('/') ? [program] : folders.map(each => `${each}/${program}`)) {
+      const exists: Status = await this.testFile('-f', path)
+      if (exists !== false) return exists && path
+    }
+    return false
+  }
+
+  /** undefined for a program or a form that the agent does not know. */
+  async #runKnown(
+    name: string,
+    words: readonly string[],
+    call: BootCall,
+  ): Promise<{ status: Status } | undefined> {
+    const line: string = [name, ...words].join(' ')
+    const changes: Change[] = listChanges(line)
+    if (changes.length > 0) {
+      const status: Status = this.apply(changes, { ...call, isSure: call.isSure && !line.includes(unknown) })
+      return { status: status ?? (/^ifconfig | replace /.test(line) || undefined) }
+    }
+    const loaded = await loadRules(name, words, call, this)
+    if (loaded !== undefined) return loaded
+    if (name === 'sysctl') return { status: await this.#runSysctl(words, call) }
+    if (/^sleep \d{1,2}$/.test(line)) return { status: true }
+    const [, verb = 'start', units = /^service (\S+) (?:re)?start$/.exec(line)?.[1]] =
+      /^systemctl (?:--no-block |-q )*(start|restart|stop) ([\w@. -]+)$/.exec(line) ?? []
+    if (units !== undefined) {
+      for (const unit of units.split(' ').map(each => each.replace(/(?<!\.service|\.socket)$/, '.service')))
+        if (verb === 'stop') this.effects.add([{ kind: 'service', name: unit, isUndone: true }], call)
+        else if (!this.services.started.has(unit)) await startUnit(unit, call, this)
+      return { status: undefined }
+    }
+    if (!shells.test(name)) return undefined
+    const at: number = words.findIndex(each => !each.startsWith('-'))
+    const [shell, [script = '', ...rest]] = [[name, ...words.slice(0, at)].join(' '), words.slice(at)]
+    if (!/ -\w*c/.test(shell)) return this.#runScript(script, rest, call, 'shell', shell)
+    return { status: await new Script(this, call, shell, rest.slice(1)).follow(script) }
+  }
+
+  async #runScript(
+    path: string,
+    words: readonly string[],
+    call: BootCall,
+    runner: Runner,
+    given?: string,
+  ): Promise<{ status: Status } | undefined> {
+    this.called.add(path)
+    const [text, about] = [await this.readLasting(path, call), await this.files.describe(path)]
+    if (text === undefined || !about.ok) return undefined
+    const flaw = await findFlaw(text, about.value.mode, runner, this.files.probes)
+    // Enabling a script that cannot run would not help, so its flaw comes first.
+    const obstacle: Obstacle | undefined =
+      flaw === undefined ? call.obstacle : { ...flaw, name: path, ...(call.obstacle && { isUnused: true }) }
+    const fixed: string = text.replace(/^\xef\xbb\xbf|\r/g, flaw === undefined ? '$&' : '')
+    const shell: string = given ?? /^#!.*/.exec(fixed)?.[0] ?? 'sh'
+    // Only the kernel refuses a first line with CR. A shell reads on, and some commands accept that character.
+    const mayWork: boolean = flaw?.reason === 'line ends' && (runner === 'shell' || !text.startsWith('#!'))
+    const isSure: boolean = call.isSure && !mayWork
+    const own: BootCall = { ...call, isSure, obstacle, input: undefined, output: undefined }
+    if (
+      given === undefined &&
+      flaw === undefined &&
+      !shells.test(posix.basename(readInterpreter(fixed) ?? 'sh'))
+    ) {
+      this.effects.mentionFile(fixed, path, own)
+      return undefined
+    }
+    const status: Status = await new Script(this, own, shell, words).follow(fixed, path)
+    return { status: flaw === undefined ? status : mayWork ? undefined : false }
+  }
+
+  async #runSysctl(words: readonly string[], call: BootCall): Promise<Status> {
+    const names: string[] = words.filter(each => !each.startsWith('-'))
+    if (words.includes('--system'))
+      return this.assign([...this.#kernel.assignments, ...this.#kernel.ofSysctlConf], call)
+    if (words.some(each => /^-[qe]*p$/.test(each))) {
+      const [path = sysctlConf] = names
+      return this.assign(parseSysctlFile((await this.readLasting(path, call)) ?? '', path), call)
+    }
+    const isSure: boolean = call.isSure && words.every(each => /^-[qwe]+$|^[^-]/.test(each))
+    const statuses = names.map(each => {
+      const [, key = '', value = ''] = /^(.+?)=(.+)/.exec(each) ?? []
+      return this.#write(toPath(key), value, { ...call, isSure })
+    })
+    return statuses.every(Boolean) || undefined
+  }
+
+  assign(assignments: readonly Assignment[], origin: Origin): Status {
+    return (
+      assignments
+        .map(({ key, value = '', place }) => this.#write(key, value, { ...origin, place }))
+        .every(Boolean) || undefined
+    )
+  }
+
+  #write(key: string, value: string, origin: Origin): Status {
+    if (value === '') return undefined
+    const isSure: boolean = origin.isSure && !`${key}${value}`.includes(unknown)
+    this.effects.add([{ kind: 'setting', name: key.replaceAll(unknown, '*'), value }], { ...origin, isSure })
+    const [, device = ''] =
+      /^net\/ipv[46]\/conf\/([^/]+)\/(?:arp_ignore|arp_announce|rp_filter|forwarding)$/.exec(key) ?? []
+    const exists: boolean =
+      /^(?:all|default)$/.test(device) ||
+      this.devices.has(device) ||
+      /\/ip_(?:forward|nonlocal_bind)$/.test(key)
+    return (exists && /^\d$/.test(value)) || undefined
+  }
+}
+
+function isLasting(path: string): boolean {
+  return path.startsWith('/') && !lostPlace.test(path) && !path.includes(unknown)
+}

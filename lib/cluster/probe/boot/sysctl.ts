@@ -1,0 +1,31 @@
+import { listLines } from '#parsers/boot/lines.ts'
+import { type Assignment, parseSysctlFile } from '#parsers/boot/sysctl-files.ts'
+import type { BootFiles } from './files.ts'
+
+export const sysctlConf = '/etc/sysctl.conf'
+
+/** By their rank. A reboot empties those in /run. */
+const inAll = (folder: string): string[] =>
+  ['/etc', '/usr/local/lib', '/usr/lib', '/lib'].map(root => `${root}/${folder}`)
+
+export interface KernelFiles {
+  /** In the order in which the boot applies them. */
+  readonly assignments: readonly Assignment[]
+  /** Those of /etc/sysctl.conf. systemd only reads this file through a link in sysctl.d. */
+  readonly ofSysctlConf: readonly Assignment[]
+  /** The modules that are loaded before the settings are applied, with their places. */
+  readonly modules: ReadonlyMap<string, string>
+}
+
+export async function readKernelFiles(files: BootFiles): Promise<KernelFiles> {
+  const read = async (path: string): Promise<Assignment[]> =>
+    parseSysctlFile((await files.read(path, 'sysctl')) ?? '', path)
+  const merged = await Promise.all((await files.listMerged(inAll('sysctl.d'), 'sysctl')).map(read))
+  const ofSysctlConf: Assignment[] = await read(sysctlConf)
+  const modules = new Map<string, string>()
+  const lists: string[] = await files.listMerged(inAll('modules-load.d'), 'sysctl')
+  for (const path of [...lists, '/etc/modules'])
+    for (const { text, place } of listLines((await files.read(path, 'sysctl')) ?? '', path))
+      modules.getOrInsert(text.replace(/ .*/, '').replaceAll('-', '_'), place)
+  return { assignments: merged.flat(), ofSysctlConf, modules }
+}

@@ -1,0 +1,171 @@
+/** How much is left of the disks, the ports and the tasks that a program may use. */
+
+import { findMount, formats, type Mount, parseMounts, translatePath } from '@lvs/checks/parsers'
+import {
+  askProgram,
+  type Probes,
+  readKernelFile,
+  readMounts,
+  readSysctl,
+  type Space,
+  valueIfOk,
+} from '@lvs/checks/probe'
+import type { Deadline } from '@lvs/plugin'
+import {
+  type ControlGroups,
+  parseControlGroups,
+  parseDestinations,
+  parseWritableMounts,
+} from '#parsers/host/resources.ts'
+
+export interface Use {
+  readonly used: number
+  readonly limit: number
+}
+
+/** A file system with less than a tenth left. */
+export interface TightDisk {
+  /** Where the host has mounted it, or else the way through its process. */
+  readonly place: string
+  readonly lacks: 'space' | 'inodes'
+  /** Bytes or inodes. */
+  readonly left: number
+  readonly total: number
+  /** Almost nothing is left. */
+  readonly isFull: boolean
+  /** Those of the given folders that it contains. */
+  readonly folders: readonly string[]
+}
+
+/** A large file system with this much left is neither tight nor full, whatever its share is. */
+const enough = {
+  space: { tight: 1_000_000_000, full: 200_000_000 },
+  inodes: { tight: 1_000, full: 1_000 },
+} as const
+
+export function findLack({
+  total,
+  available,
+  inodes,
+}: Space): Omit<TightDisk, 'place' | 'folders'> | undefined {
+  const tight = [
+    { lacks: 'inodes', left: inodes?.free ?? 0, total: inodes?.total ?? 0 } as const,
+    { lacks: 'space', left: available, total } as const,
+  ]
+    .filter(each => each.left < Math.min(each.total / 10, enough[each.lacks].tight))
+    .toSorted((one, other) => one.left / one.total - other.left / other.total)[0]
+  return tight && { ...tight, isFull: tight.left < Math.min(tight.total / 50, enough[tight.lacks].full) }
+}
+
+/** As this process sees them. */
+export async function findTightDisks(
+  pid: number,
+  folders: readonly string[],
+  probes: Probes,
+): Promise<TightDisk[]> {
+  const read = await readKernelFile(`/proc/${pid}/mountinfo`, 16 * 1024 * 1024, formats.mounts, probes)
+  const text: string = read.ok ? Buffer.from(read.value, 'latin1').toString() : ''
+  const root: string = `/proc/${pid}/root`
+  const found = parseWritableMounts(text).map(async ({ place, device }): Promise<TightDisk[]> => {
+    const space = await probes.describeSpace(`${root}${place}`)
+    if (!space.ok) return []
+    const tight = findLack(space.value)
+    if (tight === undefined) return []
+    const mounts: Mount[] = parseMounts(text)
+    const own: string[] = []
+    for (const folder of folders)
+      if (findMount(folder, mounts)?.device === device && (await probes.describeSpace(root + folder)).ok)
+        own.push(folder)
+    const onHost: string = translatePath(place, mounts, await readMounts('self', probes)) ?? root + place
+    return [{ ...tight, place: onHost, folders: own }]
+  })
+  return (await Promise.all(found)).flat()
+}
+
+/** The TCP sockets of this network namespace. */
+export async function countSockets(probes: Probes): Promise<{ open: number; closed: number }> {
+  const read = (name: string) => readKernelFile(`/proc/net/${name}`, 65_536, formats.socketCounts, probes)
+  const text: string = (await Promise.all([read('sockstat'), read('sockstat6')]))
+    .map(each => valueIfOk(each) ?? '')
+    .join('')
+  const sum = (pattern: RegExp): number => text.matchAll(pattern).reduce((all, [, n]) => all + Number(n), 0)
+  return { open: sum(/^TCP6?: inuse (\d+)/gm), closed: sum(/ tw (\d+)/g) }
+}
+
+/** The local ports of the connections to one address and port. */
+export interface PortUse extends Use {
+  readonly peer: string
+  readonly range: readonly [first: number, last: number]
+  /** Most of them are closed, but wait in the state TIME-WAIT. */
+  readonly areClosed: boolean
+}
+
+/** A list of all sockets would cost a busy host too much. */
+const sampledPorts: number = 200
+
+/**
+ * Each destination can use the whole range once. undefined unless one of them has taken this share of it.
+ * @param sockets the number of all TCP sockets
+ */
+export async function findCrowdedPorts(
+  share: number,
+  sockets: number,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<PortUse | undefined> {
+  const text = await readKernelFile('/proc/sys/net/ipv4/ip_local_port_range', 100, formats.ports, probes)
+  const [first = 0, last = 0] = text.ok ? text.value.split('\t').map(Number) : []
+  const limit: number = last - first + 1
+  if (!(limit > 1 && sockets >= limit * share)) return undefined
+  const length: number = Math.min(limit, sampledPorts)
+  // The kernel uses the even ports first, so half of the sample is odd.
+  const ports: number[] = Array.from({ length }, (_, at) => {
+    const offset: number = Math.floor((at * limit) / length)
+    return Math.min(last, first + offset - (offset % 2) + (at % 2))
+  })
+  const filter: string = ports.map(port => `sport = :${port}`).join(' or ')
+  const [output, reuse] = await Promise.all([
+    askProgram(['ss', '-Htan', filter], formats.connectionSample, probes, deadline),
+    readSysctl(['net', 'ipv4', 'tcp_tw_reuse'], probes),
+  ])
+  const uses = parseDestinations(valueIfOk(output) ?? '').map(({ peer, open, closed }): PortUse => {
+    const isLocal: boolean = /^(?:127\.|\[::1\]|\[::ffff:127\.)/.test(peer)
+    const waiting: number = !reuse.ok || reuse.value === 1 || (reuse.value === 2 && isLocal) ? 0 : closed
+    const used: number = Math.min(limit, Math.round(((open + waiting) * limit) / length))
+    return { peer, used, limit, range: [first, last], areClosed: waiting > open }
+  })
+  return uses.filter(({ used }) => used >= limit * share).toSorted((one, other) => other.used - one.used)[0]
+}
+
+/** Of the service or the container of a process. */
+export interface GroupUse {
+  /** undefined without a limit. */
+  readonly tasks?: Use | undefined
+  /** The processes that the kernel has killed for lack of memory, since the start of the group. */
+  readonly kills?: number | undefined
+  /** Bytes. */
+  readonly memoryLimit?: number | undefined
+}
+
+export async function readGroupUse(pid: number, probes: Probes): Promise<GroupUse> {
+  const read = async (folder: string | undefined, name: string): Promise<string | undefined> => {
+    if (folder === undefined) return undefined
+    const text = await readKernelFile(`${folder}/${name}`, 65_536, formats.controlGroup, probes)
+    return valueIfOk(text)
+  }
+  const { pids, memory }: ControlGroups = parseControlGroups((await read(`/proc/${pid}`, 'cgroup')) ?? '')
+  const isOld: boolean = memory?.startsWith('/sys/fs/cgroup/memory/') === true
+  const [used, limit, events = '', most] = await Promise.all([
+    read(pids, 'pids.current'),
+    read(pids, 'pids.max'),
+    read(memory, isOld ? 'memory.oom_control' : 'memory.events'),
+    read(memory, isOld ? 'memory.limit_in_bytes' : 'memory.max'),
+  ])
+  const kills: string | undefined = /^oom_kill (\d+)$/m.exec(events)?.[1]
+  return {
+    tasks: Number(limit) > 0 && Number(used) > 0 ? { used: Number(used), limit: Number(limit) } : undefined,
+    kills: kills === undefined ? undefined : Number(kills),
+    // Version 1 shows a huge number instead of `max`.
+    memoryLimit: Number.isSafeInteger(Number(most)) ? Number(most) : undefined,
+  }
+}

@@ -1,0 +1,26 @@
+import { type Check, parts, type Surroundings, unknownCheck, world } from '@lvs/checks/runtime'
+import type { Signal } from '@lvs/plugin'
+import { type Result, run } from '@lvs/plugin/runner'
+
+/** All checks by name, loaded on demand. */
+export const registry: Readonly<Record<string, () => Promise<Check>>> = {
+  check_lvs_cluster: async () => (await import('./checks/lvs-cluster.ts')).check,
+  check_lvs_failover: async () => (await import('./checks/lvs-failover.ts')).check,
+  ...parts,
+}
+
+/**
+ * Runs a check by name. Re-entrant: a thousand checks can run at the same time in one process.
+ * @param argv the name of the check and its arguments
+ * @param signal stops it early; the result is then UNKNOWN
+ */
+export async function runCheck(
+  argv: readonly string[],
+  signal: Signal,
+  surroundings: Surroundings = { probes: world, colour: false },
+): Promise<Result> {
+  const [name = '', ...words] = argv
+  const load = Object.hasOwn(registry, name) ? registry[name] : undefined
+  if (load === undefined) return unknownCheck(name, Object.keys(registry))
+  return run(await load(), words, signal, surroundings)
+}

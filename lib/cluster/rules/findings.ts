@@ -1,0 +1,25 @@
+/** The rules of the checks together with those of the cluster, and the types that follow from them. */
+
+import type { FindingOf } from '@lvs/checks/core'
+import { type RuleIdOf, ruleTables, type ValuesOf } from '@lvs/checks/rules'
+import { clusterRules } from './cluster.ts'
+import { failoverRules } from './failover.ts'
+
+export const tables = {
+  ...ruleTables,
+  check_lvs_cluster: clusterRules,
+  check_lvs_failover: failoverRules,
+} as const
+
+/** The id of a rule of any check, also of the cluster. */
+export type RuleId = RuleIdOf<typeof tables>
+
+/** The values of a problem whose rule may be any. */
+export type KnownValues = ValuesOf<typeof tables>
+
+export type Finding = FindingOf<RuleId, KnownValues>
+
+/** For the final result of a check, which no code reads any more. */
+export function forReaders(values: object | undefined): KnownValues | undefined {
+  return values
+}

@@ -1,0 +1,102 @@
+import { isOfLoopback } from '@lvs/checks/core'
+import { findScheduler } from '@lvs/checks/parsers'
+import { type Director, fingerprintLength, type Load, type Sample } from '@lvs/checks/simulation'
+import type { ServiceCourse } from './course.ts'
+import { countOpen, type DirectorPool, type Member, type SimulatedPool } from './pool.ts'
+
+type Losses = Pick<ServiceCourse, 'broken' | 'young' | 'loss'>
+type Uncopied = Readonly<Record<'idle' | 'busy', number>>
+
+/** Single copies can get lost. */
+const leastEnded = 3
+/** The counters of two directors differ by this share, because they are not read at the same moment. */
+const tolerance = 0.1
+
+/** The established connections of a virtual server that break if another director gets their packets. */
+export function countLosses(old: DirectorPool, next: DirectorPool, isStarting: boolean): Losses {
+  const uncopied = countUncopied(old, next, isStarting)
+  const isLeft = ({ address, real }: Member): boolean =>
+    isOfLoopback(address) ||
+    ((old.director.addresses.includes(address) || real?.notifiesDown === true) &&
+      next.pool.members.every(each => each.address !== address))
+  const left = (old.director.kernel?.services && countOpen(old.pool.members.filter(isLeft))) ?? 0
+  return left > 0 && left >= (uncopied.broken ?? 0) ? { broken: left, loss: 'own server' } : uncopied
+}
+
+function countUncopied(old: DirectorPool, next: DirectorPool, isStarting: boolean): Losses {
+  const open = old.director.kernel?.services && countOpen(old.pool.members)
+  const isSynced = [old, next].every(({ director }) => director.model.global.syncDaemon !== undefined)
+  const isFailing = isSynced && !isStarting && isSyncFailing(old.director, next.director)
+  const isSloppy = next.director.kernel?.settings.sloppy_tcp === 1 && isHashed(next.pool)
+  if (isSloppy && choosesAlike(old.pool, next.pool)) return { broken: 0 }
+  if (isStarting || !isSynced || isFailing) {
+    const cause = isSloppy ? 'other hash' : isFailing ? 'sync fails' : isSynced ? 'start' : 'no sync'
+    // The copies from before the fault still count.
+    const lacking = isFailing ? findLacking(old, next) : undefined
+    return { broken: lacking ? lacking.idle + lacking.busy : open, loss: cause }
+  }
+  if (open === 0) return { broken: 0 }
+  const lacking = findLacking(old, next)
+  if (lacking === undefined) return {}
+  const loss = lacking.idle + lacking.busy > 0 ? 'not copied' : undefined
+  return { broken: lacking.idle, young: lacking.busy || undefined, loss }
+}
+
+/**
+ * IPVS copies each connection that ends, however short it was. So those prove whether copies arrive. Established ones do not:
+ * they are copied at their third packet, and then only at every 50th.
+ */
+function isSyncFailing({ kernel: sender }: Director, { kernel: receiver }: Director): boolean {
+  if (sender?.settings.sync_persist_mode === 1) return false
+  return (sender?.sample?.ended ?? 0) >= leastEnded && receiver?.sample?.endedCopies === 0
+}
+
+function findLacking(old: DirectorPool, next: DirectorPool): Uncopied | undefined {
+  const [own, other] = [old.director.kernel?.sample, next.director.kernel?.sample]
+  if (own === undefined || other === undefined) return undefined
+  if (own.hasFingerprints && other.hasFingerprints) return compareFingerprints(old.pool.load, next.pool.load)
+  return compareCounters(own, countOpen(old.pool.members), countOpen(next.pool.members))
+}
+
+function compareFingerprints(own: Load | undefined, other: Load | undefined): Uncopied {
+  const copies = new Set([other?.idle, other?.busy, other?.closed].flatMap(split))
+  const count = (text: string | undefined) => split(text).filter(each => !copies.has(each)).length
+  return { idle: count(own?.idle), busy: count(own?.busy) }
+}
+
+function split(text = ''): string[] {
+  const length = Math.floor(text.length / fingerprintLength)
+  return Array.from({ length }, (_, at) => text.slice(at * fingerprintLength, (at + 1) * fingerprintLength))
+}
+
+/** Of a long list, the two directors have read different parts. The copies should be at least as many as the idle connections. */
+function compareCounters(
+  { idleShare }: Sample,
+  open: number | undefined,
+  copies: number | undefined,
+): Uncopied | undefined {
+  if (open === undefined || copies === undefined) return undefined
+  const missing = Math.round(open * idleShare) - copies
+  // The root covers the chance in small numbers.
+  const idle = missing > open * tolerance + 3 * Math.sqrt(open) ? missing : 0
+  return { idle, busy: Math.max(0, open - copies - idle) }
+}
+
+/** The real server depends only on the addresses in the packet. */
+function isHashed({ scheduler, members }: SimulatedPool): boolean {
+  return (
+    findScheduler(scheduler).hashes !== undefined ||
+    members.filter(each => each.weight !== undefined).length === 1
+  )
+}
+
+/** Schedulers with a hash fill their buckets in the order of the kernel's list. */
+function choosesAlike(one: SimulatedPool, other: SimulatedPool): boolean {
+  const describe = ({ scheduler, block, members }: SimulatedPool) =>
+    [
+      scheduler,
+      block.flags.toSorted(),
+      members.flatMap(({ address, weight }) => (weight === undefined ? [] : `${address} ${weight}`)),
+    ].join()
+  return describe(one) === describe(other)
+}

@@ -1,0 +1,94 @@
+import type { Seconds } from '@lvs/checks/simulation'
+
+/** What an event does to one virtual server, on the director that gets its clients afterwards. */
+export interface ServiceCourse {
+  /** As formatService() writes it. */
+  readonly key: string
+  /** Absent for a firewall mark. */
+  readonly vip?: string
+  /** Only behind a proxy. `before` and `after` then have the names of the servers. */
+  readonly pool?: string
+  /** Those of the pool, if they have names. */
+  readonly websites?: readonly string[]
+  readonly director: string
+  /** The director that had its clients, if that is another one. */
+  readonly from?: string
+  /** The addresses of the real servers that get new clients. */
+  readonly before: readonly string[]
+  readonly after: readonly string[]
+  readonly outcome: Outcome
+  /** The outcome before the event. Absent if no director had its clients. */
+  readonly was?: Outcome
+  readonly cause?: OutcomeReason
+  /** Real servers that get clients although they are dead or drained: until `noticed`, or else for good. */
+  readonly wrong?: readonly string[]
+  /** How long some new clients fail, until a health check notices. */
+  readonly noticed?: Seconds
+  /** The proxy has no health checks, so it tries the dead server again and again, and then another one. */
+  readonly isTriedAgain?: true
+  /** With NAT: the real servers send their answers to this address, but another director has it. */
+  readonly gateway?: { readonly address: string; readonly director: string }
+  /** The weights of the remaining real servers add up to less than the quorum needs. */
+  readonly quorum?: { readonly weight: number; readonly needed: number }
+  /**
+   * UDP clients that keep their port. `stay`: on the dead real server, for as long as they send. `wait`: until their entries expire.
+   * `may wait`: the setting that decides this is unknown.
+   */
+  readonly flows?: 'stay' | 'wait' | 'may wait'
+  /** Open connections that break. Absent if that is unknown. */
+  readonly broken?: number
+  /** Further connections without a copy. They may be so new that it is on its way. */
+  readonly young?: number
+  /** Why the director lacks connections. */
+  readonly loss?: Loss
+  /** The VIP of this firewall mark is unknown, and only some VIPs move. So its clients may stay where they are. */
+  readonly mayStay?: true
+}
+
+/**
+ * `missing`: the director lacks this virtual server. `some fail`: a dead real server keeps getting clients.
+ * `no way back`: the answers go to another director.
+ */
+export type Outcome =
+  | 'served'
+  | 'some refused'
+  | 'some fail'
+  | 'sorry server'
+  | 'no server'
+  | 'no way back'
+  | 'missing'
+  | 'unknown'
+
+export type OutcomeReason =
+  /** Of `some refused`: a hash meets weight 0, or real servers are full. `hash` may also explain `unknown` and `sorry server`. */
+  | 'hash'
+  | 'threshold'
+  /** Of `some fail`. `persistence`: remembered clients stay on an inhibited real server. */
+  | 'no health check'
+  | 'persistence'
+  /** Of `noticed` after a failover: the health checks of the director have not run yet. With alpha, it has no real server until then. */
+  | 'ha_suspend'
+  | 'start'
+  | 'alpha'
+  /** Of `unknown`: the database must first choose another leader, nothing shows that another server works, or the pool is unknown. */
+  | 'leader'
+  | 'unproven'
+  | 'pool unseen'
+  /** Of `unknown`: at most half of the API servers of Kubernetes remain. */
+  | 'etcd'
+  /** Of `missing`: its file lacks the virtual server too. */
+  | 'not configured'
+
+export type Loss =
+  /** Their real server is the old director itself, and the new one does not use it. */
+  | 'own server'
+  /** One of the two directors has no lvs_sync_daemon. */
+  | 'no sync'
+  /** Both have one, but no copies arrive. */
+  | 'sync fails'
+  /** Copies arrive, but not of these connections. */
+  | 'not copied'
+  /** The director has just started. */
+  | 'start'
+  /** sloppy_tcp would continue them, but the director may choose other real servers. */
+  | 'other hash'

@@ -1,0 +1,43 @@
+import { networkOf, uniqueBy } from '@lvs/checks/core'
+import type { DescribedModel } from '@lvs/checks/parsers'
+import { poolsOf } from './pool.ts'
+
+/** The size of a network, if nothing shows it. */
+export const usualPrefix = { 4: 24, 6: 64 } as const
+
+/** The prefix of a single address does not show the network of a VIP. */
+export function findPrefix({ family, prefix }: { readonly family: 4 | 6; readonly prefix: number }): number {
+  return prefix === (family === 4 ? 32 : 128) ? usualPrefix[family] : prefix
+}
+
+const known = new WeakMap<DescribedModel, ReadonlyMap<string, readonly string[]>>()
+
+/** For each virtual server with NAT: the VIPs in the network of its real servers. One of them is their gateway. */
+export function gatewaysOf(model: DescribedModel): ReadonlyMap<string, readonly string[]> {
+  return known.getOrInsertComputed(model, findGateways)
+}
+
+function findGateways(model: DescribedModel): Map<string, readonly string[]> {
+  const vips = model.instances
+    .flatMap(instance => instance.vips)
+    .map(vip => ({
+      address: vip.address,
+      family: vip.family,
+      prefix: findPrefix(vip),
+      isGuess: vip.family === 4 && vip.prefix === 32,
+    }))
+  const networks = Map.groupBy(vips, ({ address, prefix }) => `${networkOf(address, prefix)} ${prefix}`)
+  const sizes = uniqueBy(vips, each => `${each.family} ${each.prefix}`)
+  const gateways = new Map<string, readonly string[]>()
+  for (const { key, members } of poolsOf({ model }).values()) {
+    const real = members.find(each => each.real?.method === 'NAT')?.real
+    if (real === undefined) continue
+    const near = sizes
+      .filter(({ family }) => family === real.family)
+      .flatMap(({ prefix }) => networks.get(`${networkOf(real.address, prefix)} ${prefix}`) ?? [])
+    const certain = near.filter(({ isGuess }) => !isGuess)
+    const addresses: string[] = (certain.length > 0 ? certain : near).map(({ address }) => address)
+    if (addresses.length > 0) gateways.set(key, addresses)
+  }
+  return gateways
+}

@@ -1,0 +1,68 @@
+import type { Director, Situation } from '@lvs/checks/simulation'
+import { countEntries } from './outcome.ts'
+import { type DirectorPool, poolsOf } from './pool.ts'
+import { translateKey } from './twins.ts'
+
+/**
+ * What keepalived.conf does not show: by the key of a service, the VIP of a firewall mark, or the instance that a floating
+ * address follows.
+ */
+export type Leaders = ReadonlyMap<string, string>
+
+export interface Placed extends DirectorPool {
+  /** This director has its clients. */
+  readonly isActive: boolean
+}
+
+/** By the address of a real server: its virtual servers on all directors whose keepalived may run. */
+export function placeServers(situation: Situation, leaders: Leaders): ReadonlyMap<string, readonly Placed[]> {
+  const { alive, held } = indexHolders(situation)
+  const all = alive.flatMap(director => [...poolsOf(director).values()].map(pool => ({ director, pool })))
+  const placed = new Map<string, Placed[]>()
+  for (const [key, sides] of Map.groupBy(all, ({ pool, director }) =>
+    translateKey(pool.key, alive[0] ?? director, situation),
+  )) {
+    const leader = leaders.get(key) ?? sides[0]?.pool.vip ?? ''
+    const holders = sides.filter(({ director }) => held.get(director)?.has(leader))
+    const active = holders.length > 0 ? holders : guessActive(sides, held)
+    for (const side of sides) {
+      const place = { ...side, isActive: active.includes(side) }
+      for (const address of new Set(side.pool.members.map(member => member.address)))
+        placed.getOrInsertComputed(address, () => []).push(place)
+    }
+  }
+  return placed
+}
+
+interface Holders {
+  /** The directors whose keepalived may run. */
+  readonly alive: readonly Director[]
+  readonly held: ReadonlyMap<Director, ReadonlySet<string>>
+  /** Those that get the clients of a VIP or an instance. */
+  find(leader: string): readonly Director[]
+}
+
+export function indexHolders({ directors }: Situation): Holders {
+  const alive = directors.filter(({ keepalived }) => keepalived === 'running' || keepalived === 'unknown')
+  const held = new Map(alive.map(each => [each, listHeld(each)]))
+  return { alive, held, find: leader => alive.filter(each => held.get(each)?.has(leader)) }
+}
+
+/** Its VIPs, and the names of their instances. */
+function listHeld({ model, instances }: Director): ReadonlySet<string> {
+  const own = model.instances.filter(
+    ({ name }) => Object.hasOwn(instances, name) && instances[name]?.role === 'MASTER',
+  )
+  return new Set(own.flatMap(({ name, vips }) => [name, ...vips.map(({ address }) => address)]))
+}
+
+/** No instance shows who has the clients. Any MASTER may have them, or else any director. The busiest one comes first. */
+function guessActive(sides: DirectorPool[], held: Holders['held']): DirectorPool[] {
+  // An unread table may have clients, but an idle one has none.
+  const isUnread = ({ director }: DirectorPool): number => Number(director.table === undefined)
+  sides.sort(
+    (one, other) => countEntries(other.pool) - countEntries(one.pool) || isUnread(other) - isUnread(one),
+  )
+  const masters = sides.filter(({ director }) => (held.get(director)?.size ?? 0) > 0)
+  return masters.length > 0 ? masters : sides
+}

@@ -1,0 +1,98 @@
+import { sumOf } from '@lvs/checks/core'
+import { findScheduler } from '@lvs/checks/parsers'
+import type { ServiceCourse } from './course.ts'
+import { addressesOf, countOpen, isServing, type Member, type SimulatedPool } from './pool.ts'
+
+type ClientResult = Pick<ServiceCourse, 'after' | 'outcome' | 'cause'>
+
+const known = new WeakMap<SimulatedPool, ClientResult>()
+
+/** What new clients get from a virtual server. */
+export function serve(pool: SimulatedPool): ClientResult {
+  return known.getOrInsertComputed(pool, schedule)
+}
+
+function schedule(pool: SimulatedPool): ClientResult {
+  if (pool.isMissing) return { after: [], outcome: 'missing' }
+  const serving = pool.members.filter(isServing)
+  const after = addressesOf(serving)
+  if (serving.length === 0) return { after, outcome: 'no server' }
+  const refusal = findRefusal(pool)
+  const cause = refusal && 'hash'
+  if (serving.every(({ isSorry }) => isSorry)) return { after, outcome: 'sorry server', cause }
+  return refusal === undefined ? { after, outcome: 'served' } : { after, outcome: refusal, cause }
+}
+
+/** Its scheduler refuses the clients whose hash leads to a real server that is full or has weight 0. */
+export function lacksFallback({ scheduler, block }: SimulatedPool): boolean {
+  const { hashes, fallback = '' } = findScheduler(scheduler)
+  return hashes !== undefined && !block.flags.includes(fallback)
+}
+
+function findRefusal(pool: SimulatedPool): 'some refused' | 'unknown' | undefined {
+  if (!lacksFallback(pool)) return undefined
+  const { hashes, skipsUnused } = findScheduler(pool.scheduler)
+  const idle = pool.members.filter(
+    ({ weight, hadWeight }) => weight === 0 && !(skipsUnused && hadWeight === false),
+  )
+  if (idle.length === 0) return undefined
+  // All clients of one VIP have the same real server. Which one that is depends on the history of the table.
+  if (hashes === 'VIP' && pool.vip !== undefined) return 'unknown'
+  const wasUsed = ({ hadWeight, entries, real }: Member) =>
+    hadWeight || entries > 0 || (real?.weight ?? 0) > 0
+  return !skipsUnused || idle.some(wasUsed) ? 'some refused' : 'unknown'
+}
+
+/** Whether the present connections of `load` would fill the real servers of `pool`, so that the kernel refuses clients. */
+export function isOverloaded(pool: SimulatedPool, load: SimulatedPool): boolean {
+  const serving = pool.members.filter(isServing)
+  if (serving.length === 0) return false
+  const { hashes, isLimitedByWeight } = findScheduler(pool.scheduler)
+  const weights = sumOf(serving, ({ weight = 0 }) => weight)
+  if (isLimitedByWeight && (countOpen(load.members) ?? 0) >= weights + serving.length) return true
+  // For uthreshold, the kernel also counts the connections that have ended.
+  const entries = countEntries(load)
+  const limitOf = ({ real }: Member) => real?.upper || Number.POSITIVE_INFINITY
+  if (!lacksFallback(pool)) return entries >= sumOf(serving, limitOf)
+  const shareOf = ({ weight = 0 }: Member) =>
+    hashes === 'client' ? weight / weights : pool.vip === undefined ? 1 / serving.length : 1
+  return serving.some(each => entries * shareOf(each) >= limitOf(each))
+}
+
+export function countEntries({ members }: SimulatedPool): number {
+  return sumOf(members, ({ entries }) => entries)
+}
+
+/**
+ * The virtual server after the health checks of some real servers have failed (update_quorum_state in ipwrapper.c of keepalived).
+ * @returns `quorum` if this loses it
+ */
+export function failChecks(
+  pool: SimulatedPool,
+  isFailing: (member: Member) => boolean,
+): { readonly pool: SimulatedPool; readonly quorum?: ServiceCourse['quorum'] } {
+  const withdraw = (member: Member): Member => ({
+    ...member,
+    hadWeight: isServing(member) || member.hadWeight,
+    weight: member.real?.inhibitOnFailure && member.weight !== undefined ? 0 : undefined,
+  })
+  const members = pool.members.map(each => (each.real && isFailing(each) ? withdraw(each) : each))
+  const needed = Math.max(1, pool.block.quorum - pool.block.hysteresis)
+  const weight = weigh(members)
+  if (weight >= needed || weigh(pool.members) < needed) return { pool: { ...pool, members } }
+  const replaced = members.map(each =>
+    each.isSorry ? { ...each, weight: 1 } : each.real ? withdraw(each) : each,
+  )
+  return {
+    pool: { ...pool, members: pool.block.sorryServer === undefined ? members : replaced },
+    quorum: { weight, needed },
+  }
+}
+
+/** keepalived counts its own weights, and does not see those that somebody has set with ipvsadm. */
+function weigh(members: readonly Member[]): number {
+  return members.reduce((sum, { real, weight }) => {
+    if (real === undefined || weight === undefined || (weight === 0 && real.inhibitOnFailure)) return sum
+    return sum + (real.dynamicWeight ? weight : real.weight)
+  }, 0)
+}

@@ -1,0 +1,203 @@
+import { formatService, sumOf, unique } from '@lvs/checks/core'
+import {
+  type DescribedModel,
+  type DescribedRealServer,
+  type DescribedVirtualServer,
+  servicesOf,
+} from '@lvs/checks/parsers'
+import type { Director, Load, TableRow } from '@lvs/checks/simulation'
+
+/** A virtual server as one director has it: its configuration, joined with its table. */
+export interface SimulatedPool {
+  readonly key: string
+  /** Absent for a firewall mark. */
+  readonly vip?: string
+  readonly block: DescribedVirtualServer
+  readonly scheduler: string
+  /** The table lacks it. */
+  readonly isMissing: boolean
+  /** Those of the table in its order, then the other configured ones. */
+  readonly members: readonly Member[]
+  readonly load?: Load
+}
+
+/** A virtual server on one director. */
+export interface DirectorPool {
+  readonly director: Director
+  readonly pool: SimulatedPool
+}
+
+export interface Member {
+  readonly address: string
+  /** Absent for a sorry server, and for a real server that was added by hand. */
+  readonly real?: DescribedRealServer
+  readonly isSorry?: true
+  /** In the table. Absent: the table lacks it. */
+  readonly weight?: number
+  /** It has had a weight above 0 since it entered the table. Absent if that is unknown. */
+  readonly hadWeight?: boolean
+  /** Its entries in the list of connections, also those that have ended. */
+  readonly entries: number
+  /** Its established connections. Absent if that is unknown. */
+  readonly open?: number
+}
+
+type Pools = ReadonlyMap<string, SimulatedPool>
+
+/** A short line can configure a huge range of addresses, each with all real servers. */
+const mostPools = 20_000
+const mostMembers = 1_000_000
+
+const known = new WeakMap<DescribedModel, WeakMap<object, WeakMap<object, Pools>>>()
+const absent = {}
+
+/** The configured virtual servers of a director, by their keys. Thousands of predictions share them, so they are made once. */
+export function poolsOf({ model, table, kernel }: Pick<Director, 'model' | 'table' | 'kernel'>): Pools {
+  return known
+    .getOrInsertComputed(model, () => new WeakMap())
+    .getOrInsertComputed(table ?? absent, () => new WeakMap())
+    .getOrInsertComputed(kernel ?? absent, () => makePools(model, table, kernel?.services))
+}
+
+function makePools(
+  model: DescribedModel,
+  table: Director['table'],
+  loads: readonly Load[] | undefined,
+): Pools {
+  const rows = new Map(table?.map(row => [row.key, row]))
+  const loadOf = new Map(loads?.map(load => [load.key, load]))
+  const pools = new Map<string, SimulatedPool>()
+  let members = 0
+  for (const block of model.virtualServers) {
+    for (const service of servicesOf(block)) {
+      if (pools.size >= mostPools || members >= mostMembers) return pools
+      const key = formatService(service)
+      members += block.realServers.length + 1
+      if (pools.has(key)) continue
+      const [row, load] = [rows.get(key) ?? findEmptyMark(key, rows), loadOf.get(key)]
+      // Only a tunnel leads to the other family.
+      const reals = block.realServers.filter(each => each.family === service.family || each.method === 'TUN')
+      pools.set(key, {
+        key,
+        vip: service.kind === 'address' ? service.address : undefined,
+        block,
+        scheduler: row?.scheduler ?? block.scheduler,
+        isMissing: table !== undefined && row === undefined,
+        members:
+          table === undefined
+            ? assumeHealthy(block, reals)
+            : joinRow(block, reals, row, loads && (load?.open ?? [])),
+        load,
+      })
+    }
+  }
+  return pools
+}
+
+/** Only its real servers show that a firewall mark is for IPv6. */
+function findEmptyMark(key: string, rows: ReadonlyMap<string, TableRow>): TableRow | undefined {
+  const row = key.endsWith(' IPv6') ? rows.get(key.replace(' IPv6', '')) : undefined
+  return row?.servers.length === 0 ? row : undefined
+}
+
+/** The table that keepalived makes if all health checks pass. */
+function assumeHealthy(block: DescribedVirtualServer, reals: readonly DescribedRealServer[]): Member[] {
+  const sum = sumOf(reals, ({ weight }) => weight)
+  const isSorry = block.sorryServer !== undefined && (sum === 0 || sum < block.quorum + block.hysteresis)
+  return [
+    ...reals.map(real => ({
+      address: real.address,
+      real,
+      weight: isSorry ? (real.inhibitOnFailure ? 0 : undefined) : real.weight,
+      hadWeight: real.weight > 0,
+      entries: 0,
+    })),
+    ...listSorry(block, isSorry ? 1 : idleWeightOfSorry(block)),
+  ]
+}
+
+/** A sorry server that is also a real server has no entry of its own. */
+export function idleWeightOfSorry(block: DescribedVirtualServer): 0 | undefined {
+  const { sorryServer: sorry, realServers } = block
+  const isTwin = realServers.some(({ address, port }) => address === sorry?.address && port === sorry.port)
+  return sorry?.inhibit && !isTwin ? 0 : undefined
+}
+
+function listSorry({ sorryServer }: DescribedVirtualServer, weight?: number): Member[] {
+  return sorryServer === undefined
+    ? []
+    : [{ address: sorryServer.address, isSorry: true, weight, hadWeight: weight === 1, entries: 0 }]
+}
+
+function joinRow(
+  block: DescribedVirtualServer,
+  reals: readonly DescribedRealServer[],
+  row: TableRow | undefined,
+  open: readonly number[] | undefined,
+): Member[] {
+  const byAddress = Map.groupBy(reals, ({ address }) => address)
+  const sorry = block.sorryServer
+  const present = (row?.servers ?? []).map(([address, port, , weight, entries], at): Member => {
+    const same =
+      row?.hasSorryTwin && weight > 0 && address === sorry?.address ? [] : (byAddress.get(address) ?? [])
+    const isSorry = sorry?.address === address && (same.length === 0 || sorry.port === port)
+    // With DR and TUN, the kernel may have another port than the file.
+    const real = same.find(each => each.port === port) ?? (isSorry ? undefined : same[0])
+    const kind = real === undefined && isSorry ? ({ isSorry: true } as const) : { real }
+    return { address, ...kind, weight, entries, open: open && (open[at] ?? 0) }
+  })
+  const found = new Set(present.map(({ real }) => real))
+  return [
+    ...present,
+    ...reals.flatMap(real => (found.has(real) ? [] : { address: real.address, real, entries: 0 })),
+    ...(present.some(({ isSorry }) => isSorry) ? [] : listSorry(block)),
+  ]
+}
+
+/** IPVS keeps an entry for each port of a UDP client, unless it schedules each datagram on its own. */
+export function hasFlows({ key, vip, block }: SimulatedPool): boolean {
+  return !block.onePacket && (vip === undefined ? block.protocol === 'UDP' : key.startsWith('UDP'))
+}
+
+/** Resolvers use a new port for each question. */
+export function isForNames(key: string): boolean {
+  return key.endsWith(':53')
+}
+
+/** It gets new clients. */
+export function isServing({ weight = 0 }: Member): boolean {
+  return weight > 0
+}
+
+/** Its health check fails: keepalived has removed it, or has set its weight to 0. */
+export function isDown({ real, weight }: Member, pool: SimulatedPool): boolean {
+  if (real === undefined || real.checkers.length === 0 || pool.isMissing) return false
+  // The sorry server replaces healthy real servers too.
+  if (weight === undefined) return !pool.members.some(each => each.isSorry && isServing(each))
+  return weight === 0 && real.weight > 0 && real.inhibitOnFailure === true
+}
+
+/** Sorted, because the order of the kernel changes whenever a real server returns. */
+export function addressesOf(members: readonly Member[]): string[] {
+  const all = unique(members.map(({ address }) => address))
+  return all.sort((one, other) => one.length - other.length || (one < other ? -1 : 1))
+}
+
+/** Established connections. undefined if they are unknown. */
+export function countOpen(members: readonly Member[]): number | undefined {
+  let sum = 0
+  for (const { open, weight } of members) {
+    if (open === undefined && weight !== undefined) return undefined
+    sum += open ?? 0
+  }
+  return sum
+}
+
+export function hasHealthCheck({ real }: Member): boolean {
+  return (real?.checkers.length ?? 0) > 0
+}
+
+/** True if a health check has `alpha`, so the real server must pass it before it gets clients. */
+export function hasAlpha({ real }: Member): boolean {
+  return real?.checkers.some(({ alpha }) => alpha) === true
+}

@@ -1,0 +1,38 @@
+import type { DescribedChecker } from '@lvs/checks/parsers'
+import type { Seconds } from '@lvs/checks/simulation'
+import type { Member } from './pool.ts'
+
+/**
+ * How long the health checks need to find that these real servers are dead. A refused connection fails at once, a silent host
+ * only after the timeout. undefined if the times of a check are unknown.
+ * @param first the longest wait for the next run
+ */
+export function timeToNotice(
+  members: readonly Member[],
+  first: 'delayLoop' | 'warmup' = 'delayLoop',
+): Seconds | undefined {
+  let last: Seconds | undefined
+  for (const { real } of members) {
+    const times = (real?.checkers ?? []).flatMap(each => timeToFail(each, each[first]) ?? [])
+    if (times.length === 0) return undefined
+    const least = times.reduce((all, each) => Math.min(all, each.least), Infinity)
+    const most = times.reduce((all, each) => Math.min(all, each.most), Infinity)
+    if (last === undefined || most > last.most) last = { least, most }
+  }
+  return last
+}
+
+function timeToFail(checker: DescribedChecker, wait: number | undefined): Seconds | undefined {
+  const { timeout = 0, retry = 0, delayBeforeRetry = 0 } = checker
+  if (wait === undefined) return undefined
+  return { least: retry * delayBeforeRetry, most: wait + timeout + retry * (delayBeforeRetry + timeout) }
+}
+
+/** With alpha: how long it takes until the first of these real servers has passed all its health checks. */
+export function timeToAdmit(members: readonly Member[], first: 'delayLoop' | 'warmup'): Seconds | undefined {
+  const most = members.reduce((soonest, { real }) => {
+    const wait = (real?.checkers ?? []).reduce((all, each) => Math.max(all, each[first] ?? Infinity), 0)
+    return Math.min(soonest, wait)
+  }, Infinity)
+  return Number.isFinite(most) ? { least: 0, most } : undefined
+}

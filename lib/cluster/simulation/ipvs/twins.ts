@@ -1,0 +1,26 @@
+import { formatService } from '@lvs/checks/core'
+import { type DescribedModel, findTwinMarks } from '@lvs/checks/parsers'
+import type { Director } from '@lvs/checks/simulation'
+
+const known = new WeakMap<DescribedModel, WeakMap<DescribedModel, ReadonlyMap<string, string>>>()
+
+/** The key of a virtual server on this director. It may use another firewall mark than the director from which the key comes. */
+export function translateKey(
+  key: string,
+  { model }: Pick<Director, 'model'>,
+  { directors }: { readonly directors: readonly Pick<Director, 'model'>[] },
+): string {
+  if (!key.startsWith('FWM')) return key
+  return directors.map(other => mapTwins(other.model, model).get(key)).find(each => each !== undefined) ?? key
+}
+
+function mapTwins(from: DescribedModel, to: DescribedModel): ReadonlyMap<string, string> {
+  return known
+    .getOrInsertComputed(from, () => new WeakMap())
+    .getOrInsertComputed(to, () => {
+      const format = (family: 4 | 6, mark: number): string => formatService({ kind: 'fwmark', family, mark })
+      return new Map(
+        findTwinMarks(from, to).map(({ family, own, peer }) => [format(family, own), format(family, peer)]),
+      )
+    })
+}

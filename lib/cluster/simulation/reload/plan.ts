@@ -1,0 +1,196 @@
+import type { DescribedInstance, DescribedModel } from '@lvs/checks/parsers'
+import { type Director, identifyInstance } from '@lvs/checks/simulation'
+import { compareOutlines, type Difference } from './compare-outlines.ts'
+import { type DefectName, listDefects } from './defects.ts'
+import { findEffect, type ReloadEffect } from './effects.ts'
+import type { Outline, Outlined } from './outline.ts'
+import { outlineModel } from './outline-model.ts'
+import { planServices, type ServicePlan } from './services.ts'
+
+/** A configuration without its secrets. */
+export interface Configuration {
+  readonly model: DescribedModel
+  /** Absent: only the model is known. */
+  readonly outline?: Outlined | undefined
+}
+
+interface NewFile extends Configuration {
+  /** It has a mistake on which keepalived ends. */
+  readonly isFatal: boolean
+  /** `keepalived -t` fails. */
+  readonly failsTest: boolean
+}
+
+export interface Edit extends Difference {
+  readonly effect: ReloadEffect
+}
+
+/** An instance of the new file, and the loaded one that it follows. */
+interface Succession {
+  readonly instance: DescribedInstance
+  /** Absent: it is new. */
+  readonly predecessor?: DescribedInstance
+  /** keepalived does not recognise it: it gives up the old one, and starts this one from the beginning. */
+  readonly isRemade: boolean
+}
+
+interface MovedVip {
+  readonly address: string
+  /** The name of the loaded instance. */
+  readonly from: string
+  readonly to: DescribedInstance
+}
+
+/** What a reload does on one director. */
+export interface ReloadPlan {
+  /**
+   * `refused`: keepalived cannot change a setting at a reload. `test fails`: the loaded file has reload_check_config.
+   * `strict`: it ends, because the new file has that keyword and a mistake. With the first two, it keeps the loaded file.
+   */
+  readonly result: 'loaded' | 'refused' | 'test fails' | 'fatal' | 'strict'
+  readonly edits: readonly Edit[]
+  /** `not the virtual servers`, `only the model`: other keywords may differ too. */
+  readonly compared: 'all' | 'not the virtual servers' | 'only the model'
+  /** These describe the file, also if keepalived does not load it. */
+  readonly instances: readonly Succession[]
+  readonly movedVips: readonly MovedVip[]
+  readonly services: readonly ServicePlan[]
+  readonly defects: readonly DefectName[]
+}
+
+export function planReload(
+  loaded: Configuration,
+  next: NewFile,
+  state: Pick<Director, 'table' | 'kernel'>,
+): ReloadPlan {
+  const instances = matchInstances(loaded.model, next.model)
+  const compared =
+    loaded.outline === undefined || next.outline === undefined
+      ? 'only the model'
+      : loaded.outline.lacksServers || next.outline.lacksServers
+        ? 'not the virtual servers'
+        : 'all'
+  const predecessors = new Map(
+    instances.map(({ instance, predecessor }) => [instance.name, predecessor?.name]),
+  )
+  const lines = (side: Configuration): Outline => chooseLines(side, compared)
+  const differences = compareOutlines(lines(loaded), lines(next), predecessors)
+  const services = planServices({ ...state, model: loaded.model }, next.model)
+  const edits = [...listEdits(differences, instances, services, loaded.model.global.version)]
+  return {
+    result: findResult(loaded, next, edits),
+    edits,
+    compared,
+    instances,
+    movedVips: listMovedVips(instances),
+    services,
+    defects: listDefects({ differences, services, loaded: loaded.model, next: next.model }),
+  }
+}
+
+/** keepalived ignores the names. But people mean the same instance if it has the same name or VIP. */
+function matchInstances(loaded: DescribedModel, next: DescribedModel): Succession[] {
+  const identify = (instance: DescribedInstance) => identifyInstance(instance, loaded.global.version)
+  const known = new Map(loaded.instances.map(each => [identify(each), each]))
+  const kept = new Set(next.instances.map(identify))
+  const free = new Set(loaded.instances.filter(each => !kept.has(identify(each))))
+  const byName = new Map(free.values().map(each => [each.name, each]))
+  const byVip = new Map(
+    free.values().flatMap(each => each.vips.map(({ address }) => [address, each] as const)),
+  )
+  return next.instances.map(instance => {
+    const same = known.get(identify(instance))
+    if (same !== undefined) return { instance, predecessor: same, isRemade: false }
+    const similar = [byName.get(instance.name), ...instance.vips.map(({ address }) => byVip.get(address))]
+    const predecessor = similar.find(each => each !== undefined && free.delete(each))
+    return { instance, predecessor, isRemade: predecessor !== undefined }
+  })
+}
+
+/** VIPs that go from one instance to another one, while both go on. One may add the address before the other removes it. */
+function listMovedVips(successions: readonly Succession[]): MovedVip[] {
+  const kept = successions.flatMap(({ instance, predecessor, isRemade }) =>
+    predecessor === undefined || isRemade ? [] : { instance, predecessor },
+  )
+  const owners = new Map(kept.flatMap(each => each.predecessor.vips.map(({ address }) => [address, each])))
+  return kept.flatMap(({ instance }) =>
+    instance.vips.flatMap(({ address }) => {
+      const owner = owners.get(address)
+      const isKept =
+        owner === undefined ||
+        owner.instance === instance ||
+        owner.instance.vips.some(each => each.address === address)
+      return isKept ? [] : { address, from: owner.predecessor.name, to: instance }
+    }),
+  )
+}
+
+/** Both sides must be of the same kind. */
+function chooseLines({ model, outline }: Configuration, compared: ReloadPlan['compared']): Outline {
+  if (outline === undefined || compared === 'only the model') return outlineModel(model)
+  if (compared === 'all') return outline.entries
+  return [
+    ...outline.entries.filter(([keyword]) => keyword !== 'virtual_server'),
+    ...outlineModel(model).filter(([keyword]) => keyword === 'virtual_server'),
+  ]
+}
+
+function* listEdits(
+  differences: readonly Difference[],
+  instances: readonly Succession[],
+  services: readonly ServicePlan[],
+  version: string,
+): Generator<Edit> {
+  const remade = new Set(instances.flatMap(({ instance, isRemade }) => (isRemade ? instance.name : [])))
+  const explained = new Set<string>()
+  const resent = new Set(differences.flatMap(each => (isSending(each) ? each.within.slice(-1) : [])))
+  for (const each of differences) {
+    const [kind, name = ''] = each.within[0] ?? []
+    const isRemade = kind === 'vrrp_instance' && remade.has(name)
+    if (isRemade) explained.add(name)
+    const owner = each.within.at(-1)
+    const isUnsent = hasKeyword(each, /^[lu]threshold$/) && owner !== undefined && !resent.has(owner)
+    const effect = isRemade ? 'made again' : isUnsent ? 'ignored until a restart' : findEffect(each, version)
+    yield { ...each, effect }
+  }
+  for (const { instance, predecessor, isRemade } of instances) {
+    const head = (name: string) => ['vrrp_instance', name, ''] as const
+    if (predecessor !== undefined && predecessor.name !== instance.name)
+      yield {
+        effect: isRemade ? 'made again' : 'changed in place',
+        within: [],
+        before: [head(predecessor.name)],
+        after: [head(instance.name)],
+      }
+    // A global setting has changed it.
+    else if (isRemade && !explained.has(instance.name))
+      yield { effect: 'made again', within: [head(instance.name)], before: [], after: [] }
+  }
+  for (const { key, isRemade } of services)
+    if (isRemade) yield { effect: 'made again', within: [['service', key, '']], before: [], after: [] }
+}
+
+/** Only with these does keepalived send a real server to the kernel again. */
+function isSending(difference: Difference): boolean {
+  return hasKeyword(difference, /^(?:weight|lvs_method)$/)
+}
+
+function hasKeyword({ before, after }: Difference, pattern: RegExp): boolean {
+  return [...before, ...after].some(([keyword]) => pattern.test(keyword))
+}
+
+/** In the order of keepalived: the test, the settings of the parent, and then the children. */
+function findResult(loaded: Configuration, next: NewFile, edits: readonly Edit[]): ReloadPlan['result'] {
+  if (hasTest(loaded) && (next.failsTest || next.isFatal)) return 'test fails'
+  if (edits.some(({ effect }) => effect === 'refused')) return 'refused'
+  if (next.isFatal) return 'fatal'
+  return hasTest(next) && next.failsTest ? 'strict' : 'loaded'
+}
+
+/** Whether it has reload_check_config. */
+function hasTest({ outline }: Configuration): boolean {
+  return (outline?.entries ?? []).some(
+    ([keyword, , , block]) =>
+      keyword === 'global_defs' && block?.some(([each]) => each === 'reload_check_config'),
+  )
+}

@@ -1,6 +1,0 @@
-import type { Span } from './finding.ts'
-
-/** A part of one line of a text file. */
-export interface Mark extends Span {
-  readonly length: number
-}

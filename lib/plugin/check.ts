@@ -1,0 +1,158 @@
+import type { Given } from './options/common.ts'
+import type { IniFiles } from './options/extra-opts/files.ts'
+import type { Idle } from './options/idle.ts'
+import type { Table } from './options/option.ts'
+import type { Synonyms } from './options/synonyms.ts'
+import type { Result } from './output/print.ts'
+import type { Finding } from './result/finding.ts'
+import type { Rules } from './result/rule.ts'
+import type { Deadline } from './run/deadline.ts'
+import type { Signal } from './run/signal.ts'
+
+/** An example for the help text and the tests. */
+export interface Example {
+  readonly argv: readonly string[]
+  readonly about: string
+}
+
+/**
+ * One way to run a check, with its own options. Most checks have one. A check that replaces both check_http
+ * and check_tcp needs two, because these use the same letters for different options.
+ */
+export interface Mode<T extends Table = Table, Facts = unknown, Probes = unknown> {
+  /** The flag that selects this mode (`tcp` for `--tcp`). The first mode is the default. */
+  readonly flag?: string
+  /** The release that has added this mode to a released check. Its flag then takes no abbreviation away from an option. */
+  readonly since?: string
+  /** What this mode checks, in one line. Default: the summary of the check. */
+  readonly summary?: string
+  readonly options: T
+  /** The name of the option that takes words without an option, as check_icmp takes its hosts. */
+  readonly positional?: string
+  /** The plugins that it replaces. --extra-opts reads their section if the file has none for the check. */
+  readonly replaces?: readonly string[]
+  /** Options of other plugins that this one does not have, with the alternative. A key may list several: `-q --quit`. */
+  readonly declined?: Readonly<Record<string, string>>
+  readonly examples: readonly Example[]
+  /** The problem if options contradict each other, as a sentence. */
+  validate?(options: Given<T>): string | undefined
+  /** The time that these options need, in seconds. If it exceeds the default of -t, it replaces that default. */
+  neededSeconds?(options: Given<T>): number
+  /** The calls in which an option has no effect. */
+  readonly idle?: readonly Idle<Given<T>>[]
+  /** The rules that this call can report, if the check has others too. `--state` gets a note for those. */
+  listRules?(options: Given<T>): Rules
+  /** Notes about options whose meaning differs between releases. Each shows how to make the call explicit. */
+  describeImplied?(options: Given<T>, argv: readonly string[]): readonly string[]
+  /** True if this call checks the host that it runs on. Its findings in JSON then name this host. */
+  isAboutItsHost?(options: Given<T>): boolean
+  /** Collects facts as plain JSON, without judging them. `probes` are those of the surroundings in which the check runs. */
+  gather(options: Given<T>, probes: Probes, deadline: Deadline): Promise<Facts>
+  /** Judges the facts, without a clock or I/O. */
+  judge(facts: Facts, options: Given<T>): Finding
+  /**
+   * The labels of the perfdata, in their order. The metrics of the finding only fill in the values. PNP4Nagios stores values
+   * by position, so only the options and the configuration may decide, and a new label goes to the end.
+   * @param facts undefined if the check has not finished
+   * @returns none if the configuration that names the labels is unknown
+   */
+  listLabels?(options: Given<T>, facts?: Facts): readonly string[]
+  /** Replaces the finding that this host was too busy for a result. */
+  judgeOverload?(finding: Finding, options: Given<T>): Finding
+  /** An answer for another program. It replaces the usual output. */
+  answer?(facts: Facts, options: Given<T>): string | undefined
+}
+
+/** A Nagios plugin: its name, the problems that it can report, and its ways to run. */
+export interface Check {
+  /** Such as `check_queue`. It is also the default section of --extra-opts. */
+  readonly name: string
+  readonly version: string
+  /** The word before the state on the first line. */
+  readonly service: string
+  /** What it checks, in one line. */
+  readonly summary: string
+  readonly rules: Rules
+  readonly modes: readonly [Mode, ...Mode[]]
+  readonly suite?: Suite
+}
+
+/** Lets the compiler check a mode against its own option table. */
+export function defineMode<const T extends Table, Facts>(mode: Mode<T, Facts>): Mode {
+  return mode as unknown as Mode
+}
+
+/** A valid command line of a check. It can run any number of times. */
+export interface Call<C extends Check = Check> {
+  readonly check: C
+  readonly mode: C['modes'][number]
+  readonly values: Given<Table>
+  readonly argv: readonly string[]
+  /** The options of --extra-opts, as `--NAME=VALUE` or `--NAME`. They may be secret. */
+  readonly fileWords?: readonly string[]
+}
+
+/** What a program that runs checks gives to each of them. */
+export interface Surroundings<Probes = unknown> {
+  /** Whatever the checks use to ask the world. The library only passes it on. */
+  readonly probes: Probes
+  /** Whether stdout is a terminal with colours. */
+  readonly colour: boolean
+  /** Whether it is any terminal. Other output may become a notification. */
+  readonly isTerminal?: boolean
+  /** Ends the process with a result. Only for a process with one check. */
+  readonly exit?: (result: Result) => never
+  /** The process has started for this check, so the monitoring system has been waiting since then. */
+  readonly isOwnProcess?: boolean
+  /** See `Deadline`. */
+  readonly isHurried?: boolean
+}
+
+/** The result of a call before it is rendered. */
+export interface Examined {
+  readonly finding: Finding
+  /** undefined if the check has not finished. */
+  readonly facts?: unknown
+}
+
+/** What several checks have in common, and the places at which they extend a run. A single check needs none of it. */
+export interface Suite {
+  /** The command that explains a rule or lists those of a check. The output then refers to it. */
+  readonly explainCommand?: string
+  /** What the checks monitor, such as `cluster`. The message about a bug says that it is not at fault. */
+  readonly subject?: string
+  readonly synonyms?: Synonyms
+  /** Begins the names in `--output prometheus`. Default: `check`. */
+  readonly metricPrefix?: string
+  /** The value of the label `target` there, which tells one call from the others. Default: empty. */
+  describeTarget?(call: Call): string
+  /** Replaces the reader of the files of --extra-opts. */
+  openIniFiles?(probes: unknown): Promise<IniFiles>
+  /** Starts to supervise one run. */
+  supervise?(run: Run): Supervisor
+  /** Changes a finding before it is rendered, for example with notes about the call. */
+  annotate?(call: Call, finding: Finding): Finding
+}
+
+/** One run of a call. */
+export interface Run<C extends Check = Check, Probes = unknown> {
+  readonly call: Call<C>
+  readonly surroundings: Surroundings<Probes>
+  readonly deadline: Deadline
+  /** Aborts if the caller stops the run. */
+  readonly signal: Signal
+  /** The process has started so slowly that even little computing takes long. */
+  readonly isSlow: boolean
+  /** Ends the run at once, and returns the result that it did not finish. */
+  giveUp(): Result
+}
+
+/** Stands between the library and a mode during one run. */
+export interface Supervisor {
+  /** Calls `gather` of the mode. */
+  gather(): Promise<unknown>
+  /** Calls `judge` of the mode, if the facts have come in time. */
+  judge(facts: unknown): Promise<Finding> | Finding
+  /** Gets each result, also after a timeout. `--state` has been applied. */
+  conclude?(examined: Examined): Promise<Examined>
+}

@@ -1,0 +1,48 @@
+export type { Call, Examined, Run, Suite, Supervisor, Surroundings } from '../check.ts'
+export { commonOptions, commonOptionsBeside, validateCommon } from '../options/common.ts'
+export { readFileWords } from '../options/extra-opts/expand.ts'
+export type { IniFiles } from '../options/extra-opts/files.ts'
+export { columns, helpOf, renderSections, wrap } from '../options/help.ts'
+export {
+  asksFor,
+  defaultsOf,
+  type GivenOption,
+  type Parsed,
+  parseOptions,
+  textsOf,
+} from '../options/parse.ts'
+export {
+  addPlace,
+  type Folded,
+  findLeadingPlace,
+  fold,
+  isAside,
+  isContinuation,
+  longestFirstLine,
+  separateBrackets,
+  splitSentences,
+  tidy,
+} from '../output/fold.ts'
+export { afterFailedWrite, describeUnwritten, printResult, type Result } from '../output/print.ts'
+export {
+  describeFamilies,
+  type Labels,
+  listSamples,
+  type Measured,
+  renderPrometheus,
+  type Sample,
+  stateNumbers,
+} from '../output/prometheus.ts'
+export { countOmitted, paint, perfdataLimit, renderFacts, renderLine, renderText } from '../output/render.ts'
+export { cleanCommand, cleanStep, fitsFirstLine, numberCommands } from '../output/show-command.ts'
+export { cutLists, override } from '../result/finding.ts'
+export { findRuleId } from '../result/rule.ts'
+export { describeBug, listGiven, loadCall, readCall, reportBug, tableOf, withoutReason } from '../run/call.ts'
+export { graceMs, type RunningDeadline, startDeadline } from '../run/clock.ts'
+export { readLostTime, watchLostTime } from '../run/lost-time.ts'
+export { isStarved, overload, starvedMs } from '../run/overload.ts'
+export { present } from '../run/present.ts'
+export { describeProcess, mayColour, runProcess } from '../run/process.ts'
+export { applyStates, examine, reportOverload, reportUnfinished, run, runCall } from '../run/run.ts'
+export { Switch } from '../run/signal.ts'
+export { limitWaiting, type Timer } from '../run/timer.ts'

@@ -1,0 +1,90 @@
+import type { Idle } from './idle.ts'
+import { counter, flag, many, maybe, type Table, type Values, withDefault } from './option.ts'
+import { choice, locator, ruleState, seconds, text } from './option-types.ts'
+
+const checksNothing = 'the call would check nothing'
+
+/** The options of every check. */
+export const commonOptions = {
+  timeout: withDefault(seconds(0.1, 3600), '10', {
+    short: 't',
+    help: 'Time limit of the check, in seconds.',
+    lastWins: true,
+    section: 'Common',
+    main: true,
+  }),
+  'use-ipv4': flag({ short: '4', help: 'Resolve names to IPv4 addresses only.', section: 'Common' }),
+  'use-ipv6': flag({ short: '6', help: 'Resolve names to IPv6 addresses only.', section: 'Common' }),
+  state: many(ruleState, {
+    help: 'Report this problem with another state: ok, warning, critical or unknown. Repeatable.',
+    section: 'Common',
+  }),
+  strict: flag({
+    help: 'Report advice as WARNING. Without this option it is shown, but the state is OK.',
+    section: 'Common',
+    since: '0.2.0',
+  }),
+  output: withDefault(choice('text', 'json', 'prometheus'), 'text', {
+    help: 'Plugin output for Nagios, the whole result as JSON, or metrics for the textfile collector of node_exporter.',
+    section: 'Common',
+  }),
+  'extra-opts': many(locator, {
+    help: 'Read options from a section of an INI file, so that the process list shows no password. The command line has priority. Default: the name of the check, in /etc/monitoring-plugins.ini.',
+    section: 'Common',
+    since: '0.10.0',
+    valueIsOptional: true,
+    notInFile: 'use it several times on the command line',
+  }),
+  verbose: counter({
+    short: 'v',
+    help: 'Print more lines. -vvv adds all facts that the check has gathered, as JSON.',
+    section: 'Common',
+    main: true,
+  }),
+  version: flag({ short: 'V', help: 'Print the version.', section: 'Common', notInFile: checksNothing }),
+  help: maybe(text('WORD', 'all'), {
+    short: 'h',
+    help: 'Print the main options, all options with --help all, or those about a subject, as with --help timeout.',
+    section: 'Common',
+    notInFile: checksNothing,
+  }),
+} as const
+
+export type CommonValues = Values<typeof commonOptions>
+
+/** For options that only change sentences. */
+export function idleOnMetrics<const Name extends string>(...options: readonly Name[]) {
+  return { options, when: 'on metrics', applies: ({ output }: CommonValues) => output === 'prometheus' }
+}
+
+export const commonIdle: readonly Idle<CommonValues>[] = [idleOnMetrics('verbose')]
+
+export const families = ['use-ipv4', 'use-ipv6'] as const
+
+/** For a check that reads only this host. */
+export const familyIdle: Idle<CommonValues> = {
+  options: families,
+  when: 'here: the check always looks at both families',
+  applies: () => true,
+}
+
+/** The problem with these options, as a sentence. */
+export function validateCommon(values: CommonValues): string | undefined {
+  if (!values['use-ipv4'] || !values['use-ipv6']) return undefined
+  return 'use only one of -4 and -6, or none for both'
+}
+
+/** The family that -4 or -6 selects; undefined without them. */
+export function chosenFamily(values: Pick<CommonValues, 'use-ipv4' | 'use-ipv6'>): 4 | 6 | undefined {
+  return values['use-ipv4'] ? 4 : values['use-ipv6'] ? 6 : undefined
+}
+
+/** The values of a mode's own options and of the common ones. */
+export type Given<T extends Table> = Values<T> & CommonValues
+
+/** The common options that no mode of a check defines itself, for example with another default. */
+export function commonOptionsBeside(modes: readonly { readonly options: Table }[]): Table {
+  const isCommon = ([name]: readonly [string, unknown]) =>
+    !modes.some(({ options }) => Object.hasOwn(options, name))
+  return Object.fromEntries(Object.entries(commonOptions).filter(isCommon))
+}

@@ -1,0 +1,83 @@
+import { toAscii } from '../../text/lookalike.ts'
+import { decodeSavedText } from '../../text/saved-text.ts'
+import { quote } from '../../text/text.ts'
+import type { Locator } from '../option-types.ts'
+import { failure, type IniFailure, type IniFiles, type IniResult, success } from './files.ts'
+import { explainPastedSyntax, type IniEntry, parseIni } from './ini.ts'
+
+export interface FileEntry extends IniEntry {
+  readonly file: string
+  /** Names a lookalike in the syntax of the line. */
+  readonly pasted: string | undefined
+}
+
+const sizeLimit = 1_048_576
+
+/** The Monitoring Plugins search for these names in each folder of NAGIOS_CONFIG_PATH, and then for these paths. */
+const usualNames = ['monitoring-plugins.ini', 'plugins.ini', 'nagios-plugins.ini']
+export const usualPaths: readonly string[] = [
+  '/usr/local/etc/monitoring-plugins/monitoring-plugins.ini',
+  '/usr/local/etc/monitoring-plugins.ini',
+  '/etc/monitoring-plugins/monitoring-plugins.ini',
+  '/etc/monitoring-plugins.ini',
+  '/etc/nagios/plugins.ini',
+  '/usr/local/nagios/etc/plugins.ini',
+  '/usr/local/etc/nagios/plugins.ini',
+  '/etc/opt/nagios/plugins.ini',
+  '/etc/nagios-plugins.ini',
+  '/usr/local/etc/nagios-plugins.ini',
+  '/etc/opt/nagios-plugins.ini',
+]
+
+/**
+ * Reads the section that a value of --extra-opts names. A failure never repeats a part of the file.
+ * @param defaults the sections to try if the value names none
+ */
+export async function readSection(
+  locator: Locator,
+  defaults: readonly string[],
+  files: IniFiles,
+): Promise<IniResult<readonly FileEntry[]>> {
+  const found = locator.file === undefined ? await findFile(files) : success(locator.file)
+  if (!found.ok) return found
+  const file = found.value
+  const bytes = await files.read(file, sizeLimit)
+  if (!bytes.ok) return bytes
+  const text: string = decodeSavedText(bytes.value)
+  const ini = parseIni(text)
+  const names = locator.section === undefined ? defaults : [locator.section]
+  const expected = quote(`[${names[0]}]`)
+  const lines: string[] = text.split('\n')
+  const refuse = (line: number, problem?: string): IniFailure =>
+    failure(`${quote(file)}, line ${line}: ${explainPastedSyntax(lines[line - 1]) ?? problem}`)
+  if (!ini.ok) return refuse(ini.line, `expected a section such as ${expected}`)
+  const [name, replaced] = names.filter(each => ini.sections.has(each))
+  const entries = name === undefined ? undefined : ini.sections.get(name)
+  if (entries === undefined) {
+    const at: number = lines.findIndex(line => toAscii(line).trim() === `[${names[0]}]`)
+    return at < 0 ? failure(`${quote(file)} has no section ${expected}`) : refuse(at + 1)
+  }
+  // An empty section of the check has one use: it hides that of the plugin which the check replaces.
+  if (entries.length === 0 && replaced === undefined)
+    return failure(`the section ${quote(`[${name}]`)} of ${quote(file)} has no option`, [
+      { kind: 'fix', text: 'Write its options without # or ;, or remove --extra-opts' },
+    ])
+  return success(
+    entries.map(entry => ({ ...entry, file, pasted: explainPastedSyntax(lines[entry.line - 1]) })),
+  )
+}
+
+async function findFile(files: IniFiles): Promise<IniResult<string>> {
+  const named = files.readVariable('MP_CONFIG_FILE')
+  if (named !== '') return success(named)
+  const folders = files.readVariable('NAGIOS_CONFIG_PATH').split(':', 100)
+  const inFolders = folders.flatMap(folder => (folder ? usualNames.map(name => `${folder}/${name}`) : []))
+  let denied: IniFailure | undefined
+  for (const path of [...inFolders, ...usualPaths]) {
+    const about = await files.find(path)
+    if (about.ok) return success(path)
+    if (about.kind === 'denied') denied ??= about
+  }
+  const text = 'found no INI file: create /etc/monitoring-plugins.ini, or use --extra-opts=SECTION@FILE'
+  return denied ?? failure(text)
+}

@@ -1,0 +1,82 @@
+import { quote, withVerb } from '../text/text.ts'
+import { type AnyValues, type Option, type Table, takesValue } from './option.ts'
+import type { GivenOption } from './parse.ts'
+
+/**
+ * Options that have no effect in some calls, although the result is right. The output then has a note. If the result would
+ * mislead, `validate` refuses the call instead. test/checks/contract/pairs/ finds options that are in neither.
+ */
+export interface Idle<Values> {
+  readonly options: readonly (keyof Values & string)[]
+  /** Completes "--x has no effect …". */
+  readonly when: string
+  applies(values: Values): boolean
+}
+
+/** True if the value of an option differs from its default. */
+export function isGiven(option: Option | undefined, value: unknown): boolean {
+  if (Array.isArray(value)) return value.length > 0
+  if (option?.type === 'single') return value !== option.fallback
+  return value !== undefined && value !== false && value !== 0
+}
+
+/** The options of a call that have no effect. Each appears once, with its first reason. */
+export function findIdle<Values extends AnyValues>(
+  rules: readonly Idle<Values>[],
+  table: Table,
+  values: Values,
+): { readonly names: readonly string[]; readonly when: string }[] {
+  const found: string[] = []
+  return rules.flatMap(rule => {
+    const names = rule.options.filter(name => isGiven(table[name], values[name]) && !found.includes(name))
+    if (names.length === 0 || !rule.applies(values)) return []
+    found.push(...names)
+    return { names, when: rule.when }
+  })
+}
+
+/** `--no-verify has no effect without TLS` */
+export function describeIdle<Values extends AnyValues>(
+  rules: readonly Idle<Values>[],
+  table: Table,
+  values: Values,
+): string[] {
+  const write = (name: string) => formatOption(table, name)
+  return findIdle(rules, table, values).map(
+    ({ names, when }) => `${withVerb(names.map(write), 'has', 'have')} no effect ${when}`,
+  )
+}
+
+/** `-w`, or the long name of an option without a letter. */
+export function formatOption(table: Table, name: string): string {
+  return table[name]?.short === undefined ? `--${name}` : `-${table[name].short}`
+}
+
+/**
+ * Notes about the thresholds and patterns of a call that can never trigger.
+ * @param given the options as they were written. Only they show an empty value, because the parser drops it
+ */
+export function describeNeverTriggering(
+  table: Table,
+  values: AnyValues,
+  given: readonly GivenOption[],
+): string[] {
+  const notes = given.flatMap(({ name, value }) => {
+    const option = table[name]
+    if (!takesValue(option) || !option.kind.whyNeverTriggers) return []
+    const { kind, type } = option
+    const all: unknown[] = type === 'many' ? [values[name]].flat() : [values[name]]
+    const reason: string | undefined = isGiven(option, values[name])
+      ? all.map(each => kind.whyNeverTriggers?.(each, values)).find(Boolean)
+      : value === ''
+        ? 'its value is empty'
+        : undefined
+    return reason === undefined ? [] : `${formatOption(table, name)} can never trigger: ${reason}`
+  })
+  return [...new Set(notes)]
+}
+
+/** Notes about the values of an option that select nothing. @param what such as `tracked script` */
+export function describeUnmatched(option: string, unmatched: readonly string[], what: string): string[] {
+  return unmatched.map(each => `--${option} ${quote(each)} matches no ${what}`)
+}

@@ -1,0 +1,135 @@
+/** The values of the options of any check, by their long names. */
+export type AnyValues = Readonly<Record<string, unknown>>
+
+/** How to read the value of an option. `parse` returns undefined if the text is invalid. */
+export interface Kind<T> {
+  /** The word for the value in usage lines, such as `RTA,PL%`. */
+  readonly placeholder: string
+  /** Completes "-w: '5%' is not …". */
+  readonly expected: string
+  /** A value that parses, for generated command lines and their tests. */
+  readonly example: string
+  /** The value may contain a secret, so a message about a mistake does not repeat it. */
+  readonly mayBeSecret?: true
+  parse(text: string): T | undefined
+  /** Reads a later value of the option, if that may replace only a part of the earlier one. */
+  update?(text: string, earlier: T): T | undefined
+  /** What to write instead of a text that people often try. */
+  advise?(text: string): string | undefined
+  /** For a threshold or a pattern: why this value can never trigger in a call with these options. The output then has a note. */
+  whyNeverTriggers?(value: T, options: AnyValues): string | undefined
+}
+
+interface Described {
+  readonly short?: string
+  /** Its long names in other plugins. They cannot be abbreviated. */
+  readonly aliases?: readonly string[]
+  /** What the option does, in one or two sentences, for `--help`, the docs and Icinga. */
+  readonly help: string
+  /** Heading in `--help all`. */
+  readonly section?: string
+  /** One of the few options that most people need: `--help` shows only these. */
+  readonly main?: true
+  /** The value is a secret: never shown in facts or generated examples. */
+  readonly secret?: boolean
+  /** It is a limit or a setting, so a later value replaces an earlier one: `-t 10 $ARG1$`. */
+  readonly lastWins?: true
+  /** An empty value counts as if the option were not given: `-s '$ARG2$'`. A name allows that only beside this other option. */
+  readonly mayBeEmpty?: true | string
+  /** If it is not given, an empty word counts as its value and is refused: the default would check another host. */
+  readonly claimsEmptyWord?: true
+  /** A value that only repeats this other option gives way to a second one: `-H ADDRESS -I ADDRESS -H NAME`. */
+  readonly mayRepeat?: string
+  /** For the option that takes plain words: the other options that plain numbers stand for, with their values. */
+  readNumbers?(numbers: readonly string[]): Readonly<Record<string, string>> | undefined
+  /** Advice for an unknown option that people try in a command with this one. */
+  adviseUnknown?(written: string): string | undefined
+  /** Why a file of --extra-opts must not contain it. */
+  readonly notInFile?: string
+  /** The release that has added it to a released table. It then takes no abbreviation away from an older option. */
+  readonly since?: string
+}
+
+/** Has no value. */
+export interface Flag extends Described {
+  readonly type: 'flag'
+}
+/** Counts how often it is used (`-vvv`). */
+export interface Count extends Described {
+  readonly type: 'count'
+}
+/** Takes one value. Another one is an error, unless the last one wins. */
+export interface Single<T> extends Described {
+  readonly type: 'single'
+  readonly kind: Kind<T>
+  /** The default, and its text for `--help`. */
+  readonly fallback?: T
+  readonly fallbackText?: string
+}
+/** Takes a value each time it is used. */
+export interface Many<T> extends Described {
+  readonly type: 'many'
+  readonly kind: Kind<T>
+  /** The value is empty if no word or an option follows. */
+  readonly valueIsOptional?: true
+  /** Values on the command line replace those of --extra-opts. Otherwise they are added. */
+  readonly replacesFile?: true
+}
+/** Takes a value only if it is attached: `-S`, `-S1.2`, `--ssl=1.2`. */
+export interface Maybe<T> extends Described {
+  readonly type: 'maybe'
+  readonly kind: Kind<T>
+}
+
+export type Option = Flag | Count | Single<unknown> | Many<unknown> | Maybe<unknown>
+
+/** The options of a check by their long names. The single source of parser, help, docs and definitions. */
+export type Table = Readonly<Record<string, Option>>
+
+type ValueOf<O> =
+  O extends Single<infer T>
+    ? O extends { readonly fallback: T }
+      ? T
+      : T | undefined
+    : O extends Many<infer T>
+      ? readonly T[]
+      : O extends Maybe<infer T>
+        ? T | true | undefined
+        : O extends Count
+          ? number
+          : boolean
+
+/** The typed values of all options in a table. */
+export type Values<T extends Table> = { readonly [Name in keyof T]: ValueOf<T[Name]> }
+
+export function flag(about: Described): Flag {
+  return { type: 'flag', ...about }
+}
+export function counter(about: Described): Count {
+  return { type: 'count', ...about }
+}
+export function single<T>(kind: Kind<T>, about: Described): Single<T> {
+  return { type: 'single', kind, ...about }
+}
+/** Makes an option with a default, which is written as on a command line. */
+export function withDefault<T>(
+  kind: Kind<T>,
+  text: string,
+  about: Described,
+): Single<T> & { readonly fallback: T } {
+  const fallback = kind.parse(text)
+  if (fallback === undefined) throw new Error(`the default ${text} is not ${kind.expected}`)
+  return { type: 'single', kind, fallback, fallbackText: text, ...about }
+}
+export function many<T>(kind: Kind<T>, about: Omit<Many<T>, 'type' | 'kind'>): Many<T> {
+  return { type: 'many', kind, ...about }
+}
+export function maybe<T>(kind: Kind<T>, about: Described): Maybe<T> {
+  return { type: 'maybe', kind, ...about }
+}
+
+export type WithValue = Exclude<Option, Flag | Count>
+
+export function takesValue(option: Option | undefined): option is WithValue {
+  return option !== undefined && 'kind' in option
+}

@@ -1,0 +1,396 @@
+import { blameLookalike, explainLookalike, hasTypographicQuotes, toAscii } from '../text/lookalike.ts'
+import { hidePassword } from '../text/password.ts'
+import { listSome, quote } from '../text/text.ts'
+import { type Many, type Option, type Table, takesValue, type Values, type WithValue } from './option.ts'
+import { findSynonym, type Synonyms } from './synonyms.ts'
+
+/** The first mistake of a command line, as a sentence. */
+export type Invalid = { readonly ok: false; readonly problem: string }
+
+/** The values of a command line, or its first mistake. */
+export type Parsed<T extends Table> = { readonly ok: true; readonly values: Values<T> } | Invalid
+
+/** An option as the user typed it, with its value as text. */
+export interface GivenOption {
+  readonly name: string
+  /** `-w` or `--warning`, as typed. */
+  readonly typed: string
+  readonly value: string | undefined
+  /** A plain word after a secret. If the quotes are missing, it is a part of this secret. */
+  readonly followsSecret?: true
+}
+
+/** Ends the scan at the first mistake. Does not leave this file. */
+class Mistake extends Error {}
+
+/** An empty word that is not the value of an option. `'$ARG1$'` leaves one if the service sets no argument. */
+const emptyWord: GivenOption = { name: '', typed: '', value: '' }
+
+/** Old spellings that check_http, check_tcp and check_ping still accept, and the options that they mean. */
+const oldSpellings: ReadonlyMap<string, string> = new Map([
+  ['-to', 'timeout'],
+  ['-wt', 'warning'],
+  ['-ct', 'critical'],
+  ['-hn', 'hostname'],
+  ['-nohtml', 'nohtml'],
+  ['-n', 'nohtml'],
+])
+
+/**
+ * Parses the words after the program name. Accepted as getopt_long does: `-w 5`, `-w5`, `-vv`, `--warning 5`,
+ * `--warning=5`, and any prefix of a long name that fits one option only, or only one of the oldest. A value may begin with `-`.
+ * Empty words between the options are ignored.
+ * @param positional the name of the option that takes words without an option
+ */
+export function parseOptions<T extends Table>(
+  table: T,
+  argv: readonly string[],
+  positional?: string,
+  synonyms?: Synonyms,
+): Parsed<T> {
+  return catchMistake(() => {
+    const given: GivenOption[] = resolveEmptyWords(table, scan(table, argv, positional, synonyms), positional)
+    return { values: assign(table, dropFillers(table, given)) }
+  })
+}
+
+function catchMistake<T>(read: () => T): ({ readonly ok: true } & T) | Invalid {
+  try {
+    return { ok: true, ...read() }
+  } catch (mistake) {
+    if (mistake instanceof Mistake) return { ok: false, problem: mistake.message }
+    throw mistake
+  }
+}
+
+/** The values of a command line without any option. */
+export function defaultsOf<T extends Table>(table: T): Values<T> {
+  return assign(table, [])
+}
+
+/** The options of a command line in their order, without parsing their values. */
+export function textsOf(
+  table: Table,
+  argv: readonly string[],
+  positional?: string,
+): { readonly ok: true; readonly given: readonly GivenOption[] } | Invalid {
+  return catchMistake(() => ({ given: scan(table, argv, positional).filter(each => each !== emptyWord) }))
+}
+
+/** Whether a command line contains this flag, even if it has mistakes. */
+export function asksFor(table: Table, argv: readonly string[], name: string): boolean {
+  const short = table[name]?.short
+  const end = argv.indexOf('--')
+  return (end < 0 ? argv : argv.slice(0, end)).some(
+    word => word === `--${name}` || (short !== undefined && word === `-${short}`),
+  )
+}
+
+function scan(
+  table: Table,
+  argv: readonly string[],
+  positional?: string,
+  synonyms: Synonyms = [],
+): GivenOption[] {
+  const given: GivenOption[] = []
+  const words = [...argv]
+  for (let word = words.shift(); word !== undefined; word = words.shift()) {
+    if (!word.startsWith('-') && resemblesOption(table, word)) refusePasted(table, word)
+    // With a number, -n is the option of check_icmp.
+    const old = word === '-n' && /^-?\d+$/.test(words[0] ?? '') ? undefined : oldSpellings.get(word)
+    if (old !== undefined && Object.hasOwn(table, old)) given.push(take(table, old, word, undefined, words))
+    else if (word === '--') {
+      for (const rest of words.splice(0)) given.push(asPositional(table, rest, positional))
+    } else if (word.startsWith('--')) given.push(scanLong(table, word, words, synonyms))
+    else if (word.startsWith('-') && word.length > 1) given.push(...scanShort(table, word, words, synonyms))
+    else {
+      const last: GivenOption | undefined = given.at(-1)
+      if (last !== undefined) refuseSplitText(last, word, words)
+      const followsSecret = last?.followsSecret ?? (isSecret(table[last?.name ?? '']) || undefined)
+      const plain: GivenOption = asPositional(table, word, positional)
+      given.push(followsSecret && plain !== emptyWord ? { ...plain, followsSecret } : plain)
+    }
+  }
+  return resolveNumbers(table, given, positional)
+}
+
+/** Replaces plain numbers with the options that they stand for. These come first, so that a written option wins. */
+function resolveNumbers(table: Table, given: GivenOption[], positional: string = ''): GivenOption[] {
+  const isNumber = ({ typed, value = '' }: GivenOption): boolean =>
+    typed === `--${positional}` && /^\d+\.?\d*$/.test(value)
+  const meant = table[positional]?.readNumbers?.(given.filter(isNumber).map(({ value = '' }) => value))
+  if (meant === undefined) return given
+  const options = Object.entries(meant).map(([name, value]) => ({ name, typed: `--${name}`, value }))
+  return [...options, ...given.filter(each => !isNumber(each))]
+}
+
+/** True if a word would be an option with ASCII characters. Word processors and web pages replace `-` and `--`. */
+function resemblesOption(table: Table, word: string): boolean {
+  const [, name = ''] = /^ *-+([^ =]*)/.exec(toAscii(word)) ?? []
+  return indexTable(table).byLetter.has(name.charAt(0)) || listFitting(table, name).length > 0
+}
+
+/** A word up to the end of the name of its option. The rest may be a password. */
+function cutValue(word: string): string {
+  return word.slice(0, /^\s*.*?(?:[^\S\n]|[=:]|$)/s.exec(toAscii(word, 'visible'))?.[0].length)
+}
+
+/** Names a lookalike in an invalid word, without the value in it. */
+function refusePasted(table: Table, word: string): void {
+  const start: string = cutValue(word)
+  const [, name = ''] = /^ *-(\w[^ =]+)/.exec(word.startsWith('-') ? '' : toAscii(start)) ?? []
+  // Word processors make one dash of two. After any other single dash, a value may follow the first letter.
+  const isLong: boolean = listFitting(table, name).length > 0
+  const typed: string = name === '' || isLong ? start : start.replace(/(?<=\w)[!-~].*/s, '')
+  if (blameLookalike(typed) !== undefined)
+    throw new Mistake(`${quote(typed)} ${explainLookalike(typed, isLong ? '--' : '-')}`)
+}
+
+/** A shell splits a text in typographic quotes into several words. */
+function refuseSplitText({ typed, value = '' }: GivenOption, word: string, words: readonly string[]): void {
+  const isOpen: boolean = hasTypographicQuotes(`${value}"`) && !hasTypographicQuotes(value)
+  if (isOpen && [word, ...words].some(each => hasTypographicQuotes(value + each)))
+    throw new Mistake(`${typed}: the value ${explainLookalike(value)}`)
+}
+
+/** True if no message may repeat the value of an option. */
+function isSecret(option: Option | undefined): boolean {
+  return option?.secret ?? (takesValue(option) && option.kind.mayBeSecret === true)
+}
+
+function asPositional(table: Table, word: string, positional: string | undefined): GivenOption {
+  if (word.trim() === '') return emptyWord
+  if (positional === undefined) {
+    refusePasted(table, word)
+    throw new Mistake(`unexpected argument ${quote(hidePassword(word))}, see --help`)
+  }
+  return { name: positional, typed: `--${positional}`, value: word }
+}
+
+function resolveEmptyWords(
+  table: Table,
+  all: readonly GivenOption[],
+  positional: string = '',
+): GivenOption[] {
+  const given: GivenOption[] = all.filter(each => each !== emptyWord)
+  const isClaimed: boolean =
+    given.length < all.length &&
+    table[positional]?.claimsEmptyWord === true &&
+    !given.some(({ name }) => name === positional)
+  return isClaimed ? [...given, { name: positional, typed: `--${positional}`, value: '' }] : given
+}
+
+/** Removes the values that only a command definition has put there. */
+function dropFillers(table: Table, all: readonly GivenOption[]): GivenOption[] {
+  const mayBeEmpty = ({ mayBeEmpty: beside }: Partial<Option> = {}): boolean =>
+    beside === true || all.some(({ name }) => name === beside)
+  const given: GivenOption[] = all.filter(({ name, value }) => value !== '' || !mayBeEmpty(table[name]))
+  const givesWay = ({ name, value }: GivenOption): boolean =>
+    table[name]?.mayRepeat !== undefined &&
+    given.some(other => other.name === table[name]?.mayRepeat && other.value === value) &&
+    given.some(other => other.name === name && other.value !== value)
+  return given.filter(each => !givesWay(each))
+}
+
+function scanLong(table: Table, word: string, words: string[], synonyms: Synonyms): GivenOption {
+  const equals = word.indexOf('=')
+  const written = equals < 0 ? word.slice(2) : word.slice(2, equals)
+  const inline = equals < 0 ? undefined : word.slice(equals + 1)
+  const name = findLong(table, written, synonyms)
+  return take(table, name, `--${name}`, inline, words)
+}
+
+/** The option that has exactly this long name, or this alias. */
+export function findName(table: Table, written: string): string | undefined {
+  if (Object.hasOwn(table, written)) return written
+  return Object.keys(table).find(name => table[name]?.aliases?.includes(written))
+}
+
+/** The options that a long name or its abbreviation can mean. It is ambiguous if there are several. */
+export function listFitting(table: Table, written: string): readonly string[] {
+  const exact = findName(table, written)
+  if (exact !== undefined) return [exact]
+  const fits = written === '' ? [] : Object.keys(table).filter(name => name.startsWith(written))
+  const oldest = fits.length > 1 ? findOldest(table, fits) : fits
+  return oldest.length === 1 ? oldest : fits
+}
+
+function findLong(table: Table, written: string, synonyms: Synonyms): string {
+  const fits = listFitting(table, written)
+  const [only] = fits
+  if (only !== undefined && fits.length === 1) return only
+  if (fits.length > 1) {
+    throw new Mistake(`${quote(`--${written}`)} is ambiguous: ${listSome(fits.map(name => `--${name}`))}`)
+  }
+  refusePasted(table, `--${written}`)
+  const near = findSynonym(written, Object.keys(table), synonyms)
+  const advice = near === undefined ? 'see --help' : `did you mean --${near}?`
+  throw new Mistake(
+    `unknown option ${quote(cutValue(`--${written}`))}, ${askOptions(table, written) ?? advice}`,
+  )
+}
+
+/** The advice that an option of the table has for an unknown name or letter. */
+function askOptions(table: Table, written: string): string | undefined {
+  return Object.values(table)
+    .map(option => option.adviseUnknown?.(written))
+    .find(Boolean)
+}
+
+/** The options that were released first: users may have abbreviated one of them before the others existed. */
+function findOldest(table: Table, names: readonly string[]): string[] {
+  const releaseOf = (name: string) => table[name]?.since ?? ''
+  const [first] = names.map(releaseOf).sort((one, other) => one.localeCompare(other, 'en', { numeric: true }))
+  return names.filter(name => releaseOf(name) === first)
+}
+
+function scanShort(table: Table, word: string, words: string[], synonyms: Synonyms): GivenOption[] {
+  // `-ssl` would search for the text `sl`. Only `-help` does what it seems to.
+  if (word.length > 3 && word !== '-help' && Object.hasOwn(table, word.slice(1))) {
+    throw new Mistake(`unknown option ${quote(word)}, did you mean -${word}?`)
+  }
+  const given: GivenOption[] = []
+  for (let at = 1; at < word.length; at++) {
+    const letter = word[at] ?? ''
+    const name = indexTable(table).byLetter.get(letter)
+    if (name === undefined) refusePasted(table, word.slice(0, at + 1))
+    if (name === undefined) throw new Mistake(unknownLetter(table, word, letter, synonyms))
+    if (!takesValue(table[name])) {
+      given.push({ name, typed: `-${letter}`, value: undefined })
+      continue
+    }
+    if (/\s/.test(word.charAt(at + 1))) refusePasted(table, word)
+    given.push(take(table, name, `-${letter}`, readAttached(table[name], word.slice(at + 1)), words))
+    break
+  }
+  return given
+}
+
+/**
+ * `'$ARG1$'` makes one word of `-p 8080`. As in the other plugins, a text keeps the blank, and a number or a path works.
+ * They do not read further options in this word either.
+ */
+function readAttached(option: Option | undefined, attached: string): string | undefined {
+  if (!attached.startsWith(' ') || !takesValue(option)) return attached || undefined
+  const valid: string | undefined = [attached, attached.trim()].find(each => isValid(option, each))
+  if (valid === undefined && / -\S/.test(attached))
+    throw new Mistake(`-${option.short} and other options are in one word: remove the quotes around them`)
+  return valid ?? attached.trim()
+}
+
+/** Common mistakes are `-warning` for `--warning`, and a letter in the wrong case. */
+function unknownLetter(table: Table, word: string, letter: string, synonyms: Synonyms): string {
+  const other = letter === letter.toLowerCase() ? letter.toUpperCase() : letter.toLowerCase()
+  const long = Object.keys(table).find(name => word.length > 3 && name.startsWith(word.slice(1)))
+  const letters = Object.values(table).some(option => option.short === other)
+  const name = long ?? findSynonym(letter, Object.keys(table), synonyms)
+  const advice =
+    name !== undefined ? `did you mean --${name}?` : letters ? `did you mean -${other}?` : 'see --help'
+  return `unknown option ${quote(`-${letter}`)}, ${askOptions(table, letter) ?? advice}`
+}
+
+/** Takes the value of an option: attached, or the next word, even if that begins with `-`, as in `-w -5:5`. */
+function take(
+  table: Table,
+  name: string,
+  typed: string,
+  inline: string | undefined,
+  words: string[],
+): GivenOption {
+  const option = table[name]
+  if (!takesValue(option)) {
+    if (inline !== undefined) throw new Mistake(`${typed} does not take a value (${quote(inline)})`)
+    return { name, typed, value: undefined }
+  }
+  if (inline !== undefined || option.type === 'maybe') return { name, typed, value: inline }
+  if (option.type === 'many' && option.valueIsOptional && (words[0] ?? '-').startsWith('-'))
+    return { name, typed, value: '' }
+  const next = words.shift()
+  if (next === undefined) throw new Mistake(`${typed} needs a value: ${option.kind.expected}`)
+  return { name, typed, value: next }
+}
+
+/** Collects the uses of each option, and reads their values according to its kind. */
+function assign<T extends Table>(table: T, given: readonly GivenOption[]): Values<T> {
+  const usesOf = Map.groupBy(given, ({ name }) => name)
+  const { names, unused } = indexTable(table)
+  const values: Record<string, unknown> = { ...unused }
+  for (const name of names.filter(each => usesOf.has(each))) {
+    const [uses, option] = [usesOf.get(name), table[name]]
+    if (uses === undefined || option === undefined) continue
+    const texts = uses.flatMap(({ value }) => value ?? [])
+    const secret: boolean = isSecret(option) || uses.some(each => each.followsSecret)
+    values[name] = readValue(
+      secret ? { ...option, secret } : option,
+      texts,
+      uses[0]?.typed ?? name,
+      uses.length,
+    )
+  }
+  return values as Values<T>
+}
+
+/** The names of a table, and the values of its options if they are not used. */
+interface Index {
+  readonly names: readonly string[]
+  readonly byLetter: ReadonlyMap<string | undefined, string>
+  readonly unused: Readonly<Record<string, unknown>>
+}
+
+/** One process may read thousands of calls with the same table. */
+const indexes = new WeakMap<Table, Index>()
+
+function indexTable(table: Table): Index {
+  return indexes.getOrInsertComputed(table, () => {
+    const unused = Object.entries(table).map(([name, option]) => [name, readValue(option, [], name, 0)])
+    const names: string[] = Object.keys(table)
+    const byLetter = new Map(names.toReversed().map(name => [table[name]?.short, name]))
+    return { names, byLetter, unused: Object.fromEntries(unused) }
+  })
+}
+
+function readValue(option: Option, texts: readonly string[], typed: string, uses: number): unknown {
+  if (option.type === 'count') return uses
+  if (option.type === 'flag') return uses > 0
+  if (option.type === 'many') {
+    return texts.flatMap(text => splitList(option, text)).map(text => readText(option, text, typed))
+  }
+  if (option.lastWins === undefined && texts.some(text => text !== texts[0])) {
+    const shown =
+      option.secret === true ? '' : ` (${texts.map(each => quote(hidePassword(each), 30)).join(', ')})`
+    throw new Mistake(`${typed} is used ${texts.length} times${shown}, expected once`)
+  }
+  if (texts.length > 0)
+    return texts.reduce<unknown>((earlier, text) => readText(option, text, typed, earlier), undefined)
+  return option.type === 'single' ? option.fallback : uses > 0 || undefined
+}
+
+/** True if an option accepts this text as its value. */
+export function isValid(option: WithValue, text: string): boolean {
+  const texts = option.type === 'many' ? splitList(option, text) : [text]
+  return texts.every(each => option.kind.parse(each) !== undefined)
+}
+
+/** `80,443` stands for two ports. A text that is a value itself stays whole. */
+function splitList({ kind }: Many<unknown>, text: string): readonly string[] {
+  const [first = '', ...others] = text.split(/, ?/)
+  const isList = others.length > 0 && kind.parse(text) === undefined && kind.parse(first) !== undefined
+  // `a, b` arrives as two words.
+  return isList ? [first, ...others].filter(Boolean) : [text]
+}
+
+function readText(option: WithValue, text: string, typed: string, earlier?: unknown): unknown {
+  const { kind } = option
+  const value = earlier !== undefined && kind.update ? kind.update(text, earlier) : kind.parse(text)
+  if (value !== undefined) return value
+  const shown = option.secret === true ? 'the value' : quote(hidePassword(text))
+  const cause = blameLookalike(
+    text,
+    plain => isValid(option, plain) || hasTypographicQuotes(text),
+    option.secret,
+  )
+  if (cause !== undefined) throw new Mistake(`${typed}: ${shown} ${cause}`)
+  const advice = option.kind.advise?.(text)
+  const end = advice === undefined ? '' : `, ${advice}`
+  throw new Mistake(`${typed}: ${shown} is not ${option.kind.expected}${end}`)
+}

@@ -1,0 +1,128 @@
+/** The layout of the first line of an alarm. It only looks at punctuation, as a line break looks at blanks. */
+
+import { shorten } from '../text/text.ts'
+
+/** A phone shows so many characters of a notification. */
+export const longestFirstLine: number = 160
+
+export interface Folded {
+  readonly line: string
+  /** The sentences that the line lacks, or has only in part. */
+  readonly rest: readonly string[]
+}
+
+/** A shorter clause is often only a subject. */
+const shortestClause: number = 45
+const longestText: number = 2_000
+
+/**
+ * Fits a text into one line. The rest continues the wording of that line, and repeats nothing.
+ * @param wordings the whole text, then shorter ways to say the same
+ */
+export function fold(wordings: readonly [string, ...string[]], room: number): Folded {
+  const [whole] = wordings
+  if (whole.length <= room) return { line: whole, rest: [] }
+  const [first = '', ...rest] = splitSentences(whole)
+  if (first.length <= room) {
+    const join = (number: number): string => [first, ...rest.slice(0, number)].join('. ')
+    const fitting: number = rest.findLastIndex((_, at) => join(at + 1).length <= room) + 1
+    return { line: join(fitting), rest: rest.slice(fitting) }
+  }
+  const sentences: string[] = wordings.map(each => splitSentences(each)[0] ?? '')
+  const fitting: number = sentences.findIndex(({ length }) => length <= room)
+  const [chosen = '', ...later] = splitSentences(wordings.at(fitting) ?? '')
+  const line: string = fitting < 0 ? cut(chosen, room) : chosen
+  const start: string = line.replace(/\.{3}$/, '')
+  return first.startsWith(start)
+    ? { line, rest: [...continueSentence(first, start), ...rest] }
+    : { line, rest: [...continueSentence(chosen, start), ...later] }
+}
+
+/** The words that `start` lacks. Brackets that it has skipped come last. */
+function continueSentence(sentence: string, start: string): string[] {
+  const skipped: string[] = []
+  let remaining: string = sentence
+  for (const bracket of sentence.match(brackets) ?? []) {
+    if (remaining.startsWith(start)) break
+    remaining = remaining.replace(bracket, '')
+    skipped.push(bracket.slice(2, -1))
+  }
+  const end: string = remaining.slice(start.length).replace(/^ ?[,:;\u2026]? /, '')
+  const lacking: string = skipped.length === 0 ? end : `${end} (${skipped.join(', ')})`.trimStart()
+  return lacking === '' ? [] : [`... ${tidy(lacking)}`]
+}
+
+/** A line of `rest` continues the sentence of the first line. */
+export function isContinuation(line: string = ''): boolean {
+  return line.startsWith('... ')
+}
+
+/** It adds nothing but brackets. */
+export function isAside(line: string): boolean {
+  return removeBrackets(line) === '...'
+}
+
+export function splitSentences(text: string): string[] {
+  const bounded: string = shorten(text, longestText)
+  const ends: number[] = findBreaks(bounded, /\. /g)
+  return [-2, ...ends].map((end, at) => bounded.slice(end + 2, ends[at]))
+}
+
+/** Omits the last clauses and what stands in brackets. "but" and "expected" are no place for a cut: the fault follows them. */
+function cut(sentence: string, room: number): string {
+  // One word between colons only announces what follows.
+  const ends: number[] = findBreaks(sentence, /(?<!: \S{1,30})[:;] |, (?:and|although|because|so|which) /g)
+  const plain: string = removeBrackets(sentence)
+  const choices: string[] = [sentence.length, ...ends.toReversed()].flatMap(end => {
+    const start: string = sentence.slice(0, end).trimEnd()
+    return [start, start.replace(/ \([^()]*\)$/, ''), removeBrackets(start)]
+  })
+  const isUsable = ({ length }: string): boolean =>
+    length <= room && length >= Math.min(shortestClause, room / 2, plain.length)
+  const start: string = plain.slice(0, room - 2)
+  const [comma, blank] = [start.lastIndexOf(', '), start.lastIndexOf(' ')]
+  const end: number = [comma, blank].find(each => each > room * 0.75) ?? room - 3
+  const words: string = start.slice(0, end).replace(/[,:;]$| \u2026$/, '')
+  return choices.find(isUsable) ?? `${words.toWellFormed()}...`
+}
+
+/** The positions of a pattern outside of quotes and brackets. */
+function findBreaks(text: string, pattern: RegExp): number[] {
+  const hide = (part: string): string => 'x'.repeat(part.length)
+  const masked: string = text
+    .replace(/(?<!\w)'(?:[^']|(?<=\w)'(?=\w))*'(?!\w)|"[^"]*"/g, hide)
+    .replace(brackets, hide)
+  return [...masked.matchAll(pattern)].map(({ index }) => index)
+}
+
+const brackets: RegExp = / \((?:[^()]|\([^()]*\))*\)/g
+
+function removeBrackets(text: string): string {
+  return text.replace(brackets, '')
+}
+
+/** `it fails (timeout) (and 2 more)` becomes `it fails (timeout), and 2 more`. */
+export function separateBrackets(text: string): string {
+  return text.includes(') (') ? text.replace(/(?<=\)) \(((?:[^()]|\([^()]*\))*)\)/g, ', $1') : text
+}
+
+/** `did you mean check? See site.yaml:3:5` */
+export function addPlace(sentence: string, place: string | undefined): string {
+  return place === undefined ? sentence : `${sentence}${/[.?]$/.test(sentence) ? '' : '.'} See ${place}`
+}
+
+/** A sentence that does not begin with a path, and has no brackets in a row. */
+export function tidy(sentence: string): string {
+  const place: string | undefined = findLeadingPlace(sentence)
+  const text: string = place === undefined ? sentence : addPlace(sentence.slice(place.length + 2), place)
+  const path: string | undefined = /^'?\/\S*/.exec(text)?.[0]
+  const noun: string = /\.\w\w[^/]*$/.test(path?.slice(-300) ?? '') ? 'file' : 'path'
+  return separateBrackets(path === undefined ? text : `the ${noun} ${text}`)
+}
+
+export function findLeadingPlace(sentence: string): string | undefined {
+  return leadingPlace.exec(sentence.slice(0, longestText))?.[0]
+}
+
+/** A place before a sentence, with or without a host: `web1:/etc/nginx/nginx.conf:5:1`. */
+const leadingPlace: RegExp = /^(?:[\w.-]+:)?(?:\/[^:]*|[^\s:]+):\d+:\d+(?=: )/

@@ -1,0 +1,22 @@
+/** One thing to do about a problem. The output shows it as a hint. */
+export interface Action {
+  /** `look` changes nothing: it finds out more. */
+  readonly kind: 'fix' | 'look'
+  /** One sentence that begins with the verb, without a full stop. */
+  readonly text: string
+  /** A command to paste. */
+  readonly command?: string
+  /** Do this instead of the action before it. */
+  readonly isAlternative?: true
+}
+
+/** An action as a sentence without a full stop, so that its command can be pasted. */
+export function spellAction({ text, command, isAlternative }: Action): string {
+  const words = isAlternative ? `Or ${text.charAt(0).toLowerCase()}${text.slice(1)}` : text
+  return command === undefined ? words : `${words}: ${command}`
+}
+
+/** All actions in one line, as the key `hint` has them in JSON. */
+export function spellHint(hint: readonly Action[] = []): string | undefined {
+  return hint.map(spellAction).join('. ').replaceAll('?. ', '? ') || undefined
+}

@@ -1,0 +1,22 @@
+import { joinWords } from '../text/text.ts'
+import type { Action } from './action.ts'
+
+/** Something that a check could not check, because it has not read or understood a source. */
+export interface Gap {
+  /** `traffic control` */
+  readonly subject: string
+  /** `tc qdisc show ended with exit code 1` */
+  readonly reason: string
+  readonly actions: readonly Action[]
+}
+
+/** The subject of the gap if a check cannot save its state. The check has still seen the present state of its host. */
+export const storeGap: string = 'changes since earlier runs'
+
+/** The most gaps in one result. */
+export const gapLimit = 10
+
+/** The end of a sentence that says that all is well: ` (not checked: traffic control)`. */
+export function mentionGaps(subjects: readonly string[]): string {
+  return subjects.length === 0 ? '' : ` (not checked: ${joinWords([...new Set(subjects)], 3)})`
+}

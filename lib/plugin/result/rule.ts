@@ -1,0 +1,25 @@
+import type { Level } from './state.ts'
+
+/** A problem that a check can report. Its id is stable: `--state`, the help and the JSON use it. */
+export interface Rule {
+  /** Its usual state; `range` if thresholds decide. */
+  readonly state: Level | 'range'
+  /** When the check reports it, as a clause: `no packet was answered`. */
+  readonly when: string
+  /** Its other states, each for a named case such as `'on a standby'`. */
+  readonly cases?: Readonly<Record<string, Level>>
+  /** The option that sets its state, such as `-M`. */
+  readonly stateOption?: string
+  /** Its id in an earlier release, which `--state` accepts too. */
+  readonly formerId?: string
+}
+
+/** The rules of a check, by their ids. */
+export type Rules = Readonly<Record<string, Rule>>
+
+/** The id of the rule that a user means with this one, which may be a former id. */
+export function findRuleId(rules: Rules, written: string): string | undefined {
+  return Object.hasOwn(rules, written)
+    ? written
+    : Object.keys(rules).find(id => rules[id]?.formerId === written)
+}

@@ -1,0 +1,71 @@
+import type { Deadline } from './deadline.ts'
+import { readLostTime, watchLostTime } from './lost-time.ts'
+import { starvedMs } from './overload.ts'
+import { type Signal, Switch } from './signal.ts'
+
+/** A running deadline. Its timer keeps the process alive until `stop` is called, or `using` ends it. */
+export interface RunningDeadline extends Deadline, Disposable {
+  /** Resolves `graceMs` after the deadline: the probes can report it themselves before. */
+  readonly overdue: Promise<void>
+  stop(): void
+}
+
+/** Time for the probes to kill their children and return partial results. */
+export const graceMs = 500
+
+/** The lost time at the start of a run, by the signal of its deadline. Its checks inherit it. */
+const lostAtStart = new WeakMap<Signal, number>()
+
+/**
+ * Starts the deadline of one check.
+ * @param seconds the time limit of the whole check
+ * @param outer ends the check early (SIGTERM, a front end that shuts down)
+ * @param isHurried nobody has chosen the limit. So the check gets back the time that an overloaded host takes from it
+ */
+export function startDeadline(seconds: number, outer: Signal, isHurried = false): RunningDeadline {
+  const began = process.hrtime()
+  const signal = new Switch()
+  const stopWatching = watchLostTime()
+  const lostBefore: number = readLostTime()
+  const origin: number = lostAtStart.get(outer) ?? lostBefore
+  lostAtStart.set(signal, origin)
+  const { promise, resolve } = Promise.withResolvers<void>()
+  const timers: NodeJS.Timeout[] = []
+  const elapsed = (): number => {
+    const [s, ns] = process.hrtime(began)
+    return s * 1e3 + ns / 1e6
+  }
+  const expire = (): void => {
+    signal.abort()
+    timers.push(setTimeout(resolve, graceMs))
+  }
+  const decide = (): void => {
+    const lost: number = readLostTime() - lostBefore
+    const owed: number = seconds * 1000 + lost - elapsed()
+    if (lost < starvedMs) expire()
+    else if (isHurried && owed > 0) timers.push(setTimeout(decide, owed))
+    // Timers fire first, although answers may have been waiting for seconds.
+    else setImmediate(() => signal.aborted || expire())
+  }
+  const stop = (): void => {
+    // Ends all programs and connections that still run.
+    signal.abort()
+    for (const timer of timers) clearTimeout(timer)
+    outer.removeEventListener('abort', expire)
+    stopWatching()
+  }
+  timers.push(setTimeout(decide, seconds * 1000))
+  if (outer.aborted) expire()
+  outer.addEventListener('abort', expire)
+  return {
+    signal,
+    seconds,
+    isHurried,
+    elapsed,
+    lost: () => readLostTime() - origin,
+    today: () => Date.now(),
+    overdue: promise,
+    stop,
+    [Symbol.dispose]: stop,
+  }
+}

@@ -1,0 +1,87 @@
+import { expect, test, vi } from 'vitest'
+import type { Store } from '../../../../lib/checks/probe/files/store.ts'
+import { makeReadOnly, openStored } from '../../../../lib/checks/probe/files/stored-file.ts'
+import { failure } from '../../../../lib/checks/probe/outcome.ts'
+import { makeStore, makeTimedStore, probesThatAnswer } from '../../../support/probes.ts'
+
+function openCounters(store: Store) {
+  const gaps: string[] = []
+  return {
+    gaps,
+    file: openStored<unknown>('counters', 'a', { store, noteGap: gap => gaps.push(gap.reason) }),
+  }
+}
+
+test('the first run has no gap, and the next one loads its value', async () => {
+  const { file, gaps } = openCounters(makeStore())
+  expect(await file.load()).toBeUndefined()
+  await file.save([['drops', 1, [[1, 2, 3]]]])
+  expect(await file.load()).toEqual([['drops', 1, [[1, 2, 3]]]])
+  expect(gaps).toEqual([])
+})
+
+test.each([
+  '[["drops"',
+  'null',
+  '{}',
+  '[["drops",1]]',
+  '[["drops","1",[]]]',
+  '[["drops",1e999,[]]]',
+  '[["drops",1,[[1,2]]]]',
+])('the damaged content %s is a gap in one run', async text => {
+  const { file, gaps } = openCounters(makeStore(new Map([['a', text]])))
+  expect(await file.load()).toBeUndefined()
+  await file.load()
+  expect(gaps).toEqual(['the stored file a was damaged'])
+})
+
+test.each(['load', 'save', 'remove'] as const)('a failure to %s is a gap', async action => {
+  const broken = failure('denied', 'I/O error')
+  const { file, gaps } = openCounters({ ...probesThatAnswer(broken).store, remove: async () => broken })
+  expect(await file[action]([])).toBeFalsy()
+  expect(gaps).toEqual(['I/O error'])
+})
+
+test('a value that no run could load is not saved', async () => {
+  const { file, gaps } = openCounters(makeStore())
+  expect(await file.save('x'.repeat(1_000_000))).toBe(false)
+  expect(gaps).toEqual([expect.stringContaining('would exceed the limit')])
+})
+
+test('a store that is switched off leaves no gap', async () => {
+  const { file, gaps } = openCounters(makeReadOnly(makeStore()))
+  expect(await file.save([])).toBe(false)
+  expect(gaps).toEqual([])
+})
+
+test('root loads a description of the monitoring system, but not its command', async () => {
+  const store: Store = makeTimedStore(new Map([['a', { text: 'text', time: 0, isForeign: true }]]))
+  expect(await openStored('description', 'a', { store }).load()).toBe('text')
+  expect(await openStored('objectsCommand', 'a', { store }).load()).toBeUndefined()
+})
+
+test('an entry expires after its lifetime, and if the clock has been set back', () => {
+  const { file } = openCounters(makeStore())
+  expect([-2_000, 0, 3_600_000, 3_600_001].map(now => file.isFresh(0, now))).toEqual([
+    false,
+    true,
+    true,
+    false,
+  ])
+})
+
+test('a store that is switched off is a gap if it hides lost real servers', async () => {
+  const subjects: string[] = []
+  const store: Store = makeReadOnly(makeStore())
+  await openStored('ipvsEntries', '', { store, noteGap: gap => subjects.push(gap.subject) }).save('text')
+  expect(subjects).toEqual(['real servers that have left the IPVS table'])
+})
+
+test('a damaged file of the monitoring system does not make root remove its own', async () => {
+  const remove = vi.fn()
+  const store: Store = makeTimedStore(new Map([['a', { text: '[', time: 0, isForeign: true }]]))
+  const { file, gaps } = openCounters({ ...store, remove })
+  await file.load()
+  expect(gaps).toHaveLength(1)
+  expect(remove).not.toHaveBeenCalled()
+})

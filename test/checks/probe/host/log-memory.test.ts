@@ -1,0 +1,87 @@
+import { expect, test } from 'vitest'
+import type { LogLine, LogReading } from '../../../../lib/checks/parsers/log/event.ts'
+import type { Keepalived } from '../../../../lib/checks/probe/host/keepalived-process.ts'
+import { addDeletedLines } from '../../../../lib/checks/probe/host/log-memory.ts'
+import { failure, success } from '../../../../lib/checks/probe/outcome.ts'
+import { makeStore } from '../../../support/probes.ts'
+import { line } from '../../parsers/log/support.ts'
+
+const day = 86_400_000
+const [start, failed, succeeded] = [
+  'Starting Keepalived v2.2.7',
+  'VRRP_Script(chk) failed',
+  'VRRP_Script(chk) succeeded',
+]
+const logged: readonly LogLine[] = [start, 'Sending gratuitous ARP', failed].map(text =>
+  line(text, { time: day }),
+)
+
+/** A host whose keepalived was started on day 1. */
+function makeHost(cache: { text?: string; isForeign?: boolean } = {}) {
+  const probes = {
+    store: {
+      ...makeStore(),
+      write: async (_: string, text: string) => {
+        cache.text = text
+        return success('')
+      },
+      read: async () =>
+        cache.text === undefined ? failure('missing', '') : success({ ...cache, text: cache.text, time: 0 }),
+    },
+  }
+  return async (today: number, oldest: number, all: readonly LogLine[] = logged, pid = 30) => {
+    const lines = all.filter(({ time = 0 }) => time >= oldest * day && time <= today * day)
+    const journal: LogReading = {
+      from: 'the journal',
+      lines,
+      completeSince: oldest * day,
+      knowsKeepalived: lines.length > 0,
+      unread: [],
+      started: lines[0]?.text === start ? day : undefined,
+    }
+    const running = { parent: { pid, started: 5 }, arguments: {} } as Keepalived
+    const whole = await addDeletedLines(journal, running, day, today * day, probes)
+    return whole.lines.map(({ text }) => text)
+  }
+}
+
+test('a failure outlasts its line, as long as the checks see each line', async () => {
+  const check = makeHost()
+  await check(3, 0)
+  expect(await check(5, 2)).toEqual([start, failed])
+  expect(await check(7, 4)).toEqual([start, failed])
+  expect(await check(12, 8)).toEqual([])
+})
+
+test('the end of a failure outlasts its line too, and repeated lines take no room', async () => {
+  const later = [succeeded, failed, succeeded].map(text => line(text, { time: 4 * day }))
+  const check = makeHost()
+  await check(3, 0)
+  expect(await check(5, 2, [...logged, ...later])).toEqual([start, failed, succeeded, failed, succeeded])
+  expect(await check(7, 5, [...logged, ...later])).toEqual([start, failed, succeeded])
+})
+
+test('the lines of an earlier keepalived do not count', async () => {
+  const check = makeHost()
+  await check(3, 0)
+  expect(await check(5, 2, logged, 40)).toEqual([])
+})
+
+test('the file of another user does not count', async () => {
+  const check = makeHost({ isForeign: true })
+  await check(3, 0)
+  expect(await check(5, 2)).toEqual([])
+})
+
+test.each(['', 'null', '{}', `{"run":"30 5","until":${3 * day},"lines":[{"time":1}]}`])(
+  'the damaged file %j does not count',
+  async text => expect(await makeHost({ text })(5, 2)).toEqual([]),
+)
+
+test('the stored lines lack what keepalived quotes', async () => {
+  const cache: { text?: string } = {}
+  const quoting = ["(Line 5) Unmatched quote: 'auth_pass \"sesame'", 'Stopping the replica with sesame']
+  await makeHost(cache)(3, 0, [...logged, ...quoting.map(text => line(text, { time: day }))])
+  expect(cache.text).toContain('(Line 5) Unmatched quote')
+  expect(cache.text).not.toContain('sesame')
+})

@@ -1,0 +1,46 @@
+/** Small clusters from the text of their files. */
+import { readConfig } from '../../../../lib/checks/parsers/keepalived/read.ts'
+import type { Director, Event, Situation, Tracked } from '../../../../lib/checks/simulation/situation.ts'
+import type { VipCourse } from '../../../../lib/checks/simulation/vrrp/course.ts'
+import { play } from '../../../../lib/checks/simulation/vrrp/play.ts'
+import { settle } from '../../../../lib/checks/simulation/vrrp/settle.ts'
+import { sourcesOf } from '../../../support/config-sources.ts'
+
+export const vip = '192.0.2.10'
+export const check: Tracked = { kind: 'script', name: 'check' }
+
+/** `;` ends a line. */
+export function read(text: string, version = '2.2.7'): Director['model'] {
+  const lines = text
+    .replaceAll(/ *([{}]) */g, (_, brace) => (brace === '{' ? ' {\n' : '\n}\n'))
+    .replaceAll(/; */g, '\n')
+  return readConfig(sourcesOf(`${lines.replaceAll(/\n+/g, '\n')}\n`), { configId: 'lvs', version }).model
+}
+
+/** Later lines replace the interface and the VRID. */
+export function instance(priority: number, lines = '', number = 1): string {
+  const vips = `virtual_ipaddress { 192.0.2.${9 + number} }`
+  return `vrrp_instance VI_${number} { interface eth0; virtual_router_id ${number}; priority ${priority}; ${vips} ${lines} }`
+}
+
+export function script(lines = '', name = 'check'): string {
+  return `vrrp_script ${name} { script "/bin/${name} --password hunter2"; ${lines} }`
+}
+
+export const tracking = 'track_script { check }'
+
+/** The healthy state of lvs1, lvs2 and so on. */
+export function start(texts: readonly string[], version?: string): Situation {
+  return settle(
+    texts.map((text, at) => ({ name: `lvs${at + 1}`, model: read(text, version), addresses: [] })),
+  ).after
+}
+
+export function alter({ directors }: Situation, name: string, change: Partial<Director>): Situation {
+  return { directors: directors.map(each => (each.name === name ? { ...each, ...change } : each)) }
+}
+
+/** What happens to the first VIP. */
+export function follow(situation: Situation, event: Event): VipCourse | undefined {
+  return play(situation, event).vips.find(({ vips }) => vips.includes(vip))
+}

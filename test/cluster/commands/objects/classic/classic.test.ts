@@ -1,0 +1,173 @@
+import { appendFileSync, existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test, vi } from 'vitest'
+import { failure, success } from '../../../../../lib/checks/probe/outcome.ts'
+import { makeFolder } from '../../../../support/temporary.ts'
+import { classic, copiesOf, objects, readFiles, root } from './support.ts'
+
+// The names of the directors have addresses, and no test asks a name server.
+vi.mock(import('../../../../../lib/checks/probe/net/resolve.ts'), async load => ({
+  ...(await load()),
+  resolve: async (host: string) =>
+    host.startsWith('LVS_') ? failure('missing', 'no such name') : success(['192.0.2.2']),
+}))
+
+const shipped: string = join(root, 'nagios-cfg/classic')
+const handbook: string[] = ['lvs1', 'lvs2'].map(name => join(shipped, `keepalived/${name}.conf`))
+const pair: string[] = copiesOf('dr-handbook')
+
+test.each([
+  ['nagios', 'nagios'],
+  ['naemon', 'nagios'],
+  ['icinga2', 'icinga2'],
+])(
+  '%s writes the files in nagios-cfg/classic, and prints the steps of docs/classic.md',
+  async (format, directory) => {
+    const { files, stdout } = await classic(format, handbook)
+    expect(files).toEqual(readFiles(shipped, `{${directory},nrpe}/*`))
+    const commands: string[] = stdout.match(/(?<=^ {5}).*/gm) ?? []
+    expect(commands).toHaveLength(format === 'naemon' ? 13 : 15)
+    expect(readFileSync(join(root, 'docs/classic.md'), 'utf8').split('\n')).toEqual(
+      expect.arrayContaining(commands),
+    )
+  },
+)
+
+test('the files need no copy and no cluster check, even if the site file asks for them', async () => {
+  const directors = handbook.map(path => `{ config: ${path}, copy: ${path} }`)
+  const site = `directors: [${directors}]\nalarms: cluster\ntransport: ssh`
+  const { files } = await classic('nagios', [], site)
+  expect(files).toEqual(readFiles(shipped, '{nagios,nrpe}/*'))
+  const text: string = Object.values(files).join('')
+  expect(text).not.toMatch(
+    /check_lvs_cluster|check_lvs_failover|check_keepalived_config|lvs\d\.conf|notifications_enabled/,
+  )
+  for (const line of text.match(/(?:check_command|command_line|command\[).*/g) ?? [])
+    expect(line.length, line).toBeLessThan(120)
+})
+
+test('only real servers behind NAT have parents, and no VIP has a host check', async () => {
+  const { files } = await classic('nagios', copiesOf('nat-two-networks'))
+  const hosts: string[] = files['nagios/lvs-checks.cfg']?.match(/define host \{\n +use[^}]*/g) ?? []
+  const namesWith = (pattern: RegExp) =>
+    new Set(hosts.flatMap(host => (pattern.test(host) ? /alias +(\w+)/.exec(host)?.[1] : [])))
+  expect(namesWith(/parents/)).toEqual(new Set(['real']))
+  expect(namesWith(/lvs-vip-up/)).toEqual(new Set(['VIP']))
+  expect(namesWith(/-alive/)).toEqual(new Set(['director', 'real']))
+})
+
+test('a real server with two VIPs, or of a named cluster, has a command for each VIP', async () => {
+  const listCommands = async (...words: string[]) => {
+    const { files } = await classic('nrpe', words)
+    const [, text] = Object.entries(files).find(([path]) => path.includes('-rs-192.0.2.21')) ?? []
+    return text?.match(/(?<=command\[).*?(?=\])/g)
+  }
+  expect(await listCommands(...pair)).toEqual(['check_lvs_realserver'])
+  expect(await listCommands(...pair, '--cluster', 'shop')).toEqual(['check_lvs_realserver_DR_192.0.2.10'])
+  using folder = makeFolder()
+  const config: string = readFileSync(handbook[0] ?? '', 'utf8')
+  const second: string = config.slice(config.indexOf('virtual_server')).replace('192.0.2.10', '192.0.2.11')
+  expect(await listCommands(folder.write('lvs1.conf', config + second))).toEqual([
+    'check_lvs_realserver_DR_192.0.2.10',
+    'check_lvs_realserver_DR_192.0.2.11',
+  ])
+})
+
+/** The output for one director, whose keepalived.conf is that of the handbook after a change. */
+async function classicAfter(change: (config: string) => string, ...words: string[]) {
+  using folder = makeFolder()
+  const config: string = change(readFileSync(handbook[0] ?? '', 'utf8'))
+  const { files, stdout } = await classic('nagios', [folder.write('a.conf', config), ...words])
+  return { files, stdout, objects: files['nagios/lvs-checks.cfg'] }
+}
+
+test('two hosts that may be one machine share no file there, and no command with different options', async () => {
+  const { files, stdout } = await classicAfter(config =>
+    config.replaceAll('DR', 'NAT').replace('.22 80', '.22 81'),
+  )
+  const commands = Object.values(files).flatMap(
+    text => text.match(/(?<=command\[)check_lvs_realserver.*?(?=\])/g) ?? [],
+  )
+  expect(new Set(commands).size).toBe(2)
+  expect(new Set(stdout.match(/(?<=scp .*:).*/g)).size).toBe(3)
+})
+
+test('--host gives a director its address, and names real servers and VIPs', async () => {
+  const rename = (config: string) => config.replace('router_id lvs1', 'router_id LVS_A')
+  expect((await classicAfter(rename)).stdout).toContain('Run this again with: --host LVS_A=ADDRESS\n')
+  const hosts = ['LVS_A=192.0.2.21', 'web=192.0.2.22', 'www=192.0.2.10'].flatMap(each => ['--host', each])
+  const { files, stdout, objects } = await classicAfter(rename, ...hosts)
+  expect(stdout).not.toMatch(/Warning|site\.yaml/)
+  expect(objects?.match(/(?<=host_name +)\S+(?=\n +alias)|(?<=address +)\S+/g)?.join(' ')).toBe(
+    'LVS_A 192.0.2.21 web 192.0.2.22 www 192.0.2.10',
+  )
+  expect(files['nrpe/LVS_A.cfg']).toMatch(/check_lvs_director.*check_lvs_realserver/s)
+  await expect(classicAfter(rename, '--host', 'web=192.0.2.99')).rejects.toThrow('does not have 192.0.2.99')
+})
+
+test.each([
+  ['url { \n path /up \n }', 'lvs-vip-service!-p 80 --connections 4 -u /up'],
+  ['url { \n path /up \n } \n connect_port 9000', 'lvs-vip-service-tcp!-p 80 --connections 4'],
+  ['url { \n path /up?token=x \n }', 'lvs-vip-service-tcp!-p 80 --connections 4'],
+])('the VIP only gets the page of a health check that it must serve too: %j', async (lines, command) => {
+  const { objects } = await classicAfter(config => config.replaceAll('TCP_CHECK {', `HTTP_GET {\n${lines}`))
+  expect(objects).toContain(` ${command}\n`)
+})
+
+test('--system sets the plugin directory, and the user and the directory in the steps', async () => {
+  const { files, stdout } = await classic('nagios', [...pair, '--system', 'redhat'])
+  expect(files['nrpe/192.0.2.2.cfg']).toContain('=/usr/lib64/nagios/plugins/check_lvs_director\n')
+  expect(stdout).toContain('sudo chgrp nrpe /etc/keepalived/keepalived.conf')
+  expect(stdout).toContain('sudo install -m 644 lvs-checks-*.cfg /etc/nrpe.d/')
+  expect(stdout).toContain('sudo nagios4 -v')
+})
+
+test('the service of a VIP only asks the real servers if the site file demands it', async () => {
+  const site = 'services: { "192.0.2.10:80": { ask-real-servers: true } }'
+  const { files } = await classic('nagios', pair, site)
+  expect(files['nagios/lvs-checks.cfg']).toContain('--realserver 192.0.2.21:80')
+})
+
+test('a second run removes the file of a real server that is gone, but keeps all files if one was edited', async () => {
+  using folder = makeFolder()
+  const config: string = readFileSync(handbook[0] ?? '', 'utf8')
+  const out: string = join(folder.path, 'lvs')
+  const run = (text: string, ...more: string[]) =>
+    objects(
+      'icinga2',
+      '--classic',
+      `192.0.2.2=${folder.write('a.conf', text)}`,
+      '--monitoring',
+      '::1',
+      '-o',
+      out,
+      ...more,
+    )
+  await run(config)
+  expect((await run(config, '--check')).exitCode).toBe(0)
+  const changed: string = config.replace('192.0.2.22', '192.0.2.23')
+  expect((await run(changed, '--check')).exitCode).toBe(1)
+  expect((await run(changed)).stdout).toContain('removed: nrpe/lvs-rs-192.0.2.22.cfg')
+  appendFileSync(join(out, 'nrpe/192.0.2.2.cfg'), '# mine\n')
+  const before = readFiles(out)
+  expect((await run(config)).stdout).toMatch(
+    /UNKNOWN - .*192.0.2.2.cfg' was changed by hand; nothing was written/,
+  )
+  expect(readFiles(out)).toEqual(before)
+})
+
+test.each([
+  ['nagios -o DIR', 'Add --monitoring'],
+  ['nagios --monitoring 192.0.2.100', 'Use -o lvs'],
+  ['nagios --monitoring 192.0.2.100 -o /etc/nagios4/conf.d', 'Use -o lvs'],
+  ['icinga2 --monitoring 192.0.2.100 -o /etc/icinga2/conf.d', 'Use -o lvs'],
+  ['nagios --monitoring 192.0.2.100/99 -o DIR', 'an address, a network or a host name'],
+  ['nagios --monitoring 192.0.2.100 -o DIR --verify', 'excludes'],
+  ['grafana -o DIR', 'is for nagios, icinga2 and nrpe'],
+])('%s is refused, and creates nothing', async (call, reason) => {
+  using folder = makeFolder()
+  const out: string = join(folder.path, 'lvs')
+  const { exitCode, stdout } = await objects(...call.replace('DIR', out).split(' '), '--classic', ...pair)
+  expect({ exitCode, stdout }).toEqual({ exitCode: 3, stdout: expect.stringContaining(reason) })
+  expect(existsSync(out)).toBe(false)
+})

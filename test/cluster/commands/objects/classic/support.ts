@@ -1,0 +1,42 @@
+import { globSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { world } from '../../../../../lib/checks/runtime/real-probes.ts'
+import { runObjects } from '../../../../../lib/cluster/commands/objects/objects.ts'
+import { runCheck } from '../../../../../lib/cluster/registry.ts'
+import { checks } from '../../../../support/contract.ts'
+import { makeFolder } from '../../../../support/temporary.ts'
+
+export const root: string = join(import.meta.dirname, '../../../../..')
+
+/** The copies of keepalived.conf of a shape of the lab. Each is named by an address, so that nothing asks a name server. */
+export function copiesOf(shape: string): string[] {
+  const paths: string[] = globSync(
+    join(root, 'test/scenarios/shapes', shape, '{lvs?,keepalived}.conf'),
+  ).sort()
+  return paths.map((path, at) => `192.0.2.${at + 2}=${path}`)
+}
+
+/** The files in a directory, by their relative paths. */
+export function readFiles(directory: string, pattern = '*/*'): Record<string, string> {
+  const paths: string[] = globSync(pattern, { cwd: directory }).sort()
+  return Object.fromEntries(paths.map(path => [path, readFileSync(join(directory, path), 'utf8')]))
+}
+
+/** Runs `lvs-checks objects` on a host with Debian. */
+export function objects(...words: string[]) {
+  const probes = {
+    ...world,
+    thisHost: async () => ({ ...(await world.thisHost()), family: 'debian' as const }),
+  }
+  return runObjects(words, new AbortController().signal, { checks, runCheck, probes, colour: false })
+}
+
+/** The output and the files of `lvs-checks objects FORMAT --classic`. */
+export async function classic(format: string, words: readonly string[], site?: string) {
+  using folder = makeFolder()
+  const out: string = join(folder.path, 'lvs')
+  const more: string[] = site === undefined ? [] : ['--site', folder.write('site.yaml', site)]
+  const run = await objects(format, '--classic', ...words, ...more, '--monitoring', '192.0.2.100', '-o', out)
+  if (run.exitCode !== 0) throw new Error(run.stdout)
+  return { stdout: run.stdout.replaceAll(`${folder.path}/`, ''), files: readFiles(out) }
+}

@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest'
+import { world } from '../../../../lib/checks/runtime/real-probes.ts'
+import { describeUnseenIncludes } from '../../../../lib/cluster/commands/objects/advice.ts'
+import { within } from '../../../support/deadline.ts'
+import { sourceOf } from '../../../support/plan.ts'
+import { makeFolder } from '../../../support/temporary.ts'
+
+test('a copy without its folder: the patterns that match nothing', async () => {
+  using folder = makeFolder()
+  folder.write('web.inc', '')
+  const path = folder.write('lvs1.conf', 'include conf.d/*.conf\ninclude *.inc\n')
+  const source = { ...sourceOf(''), path }
+  const text = await within(5, deadline => describeUnseenIncludes([source], world, deadline))
+  expect(text).toContain(`${path} includes 'conf.d/*.conf'`)
+  expect(text).not.toContain('.inc')
+})
+
+test('a whole copy: nothing to say', async () => {
+  using folder = makeFolder()
+  const source = { ...sourceOf(''), path: folder.write('lvs1.conf', 'vrrp_instance VI_1 {\n}\n') }
+  expect(await within(5, deadline => describeUnseenIncludes([source], world, deadline))).toBe('')
+})
