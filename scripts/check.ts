@@ -4,12 +4,15 @@ import { spawnSync } from 'node:child_process'
 const steps: readonly (readonly [what: string, ...command: string[]])[] = [
   ['format and lint', 'biome', 'ci', '--colors=off', '.'],
   ['types', 'tsc', '--noEmit'],
+  ...['plugin', 'checks', 'cluster'].map(
+    name => [`types of lib/${name} alone`, 'tsc', '-p', `lib/${name}`] as const,
+  ),
   ['generated files are current', process.execPath, 'scripts/generate.ts', '--check'],
   ['npm test', process.execPath, 'scripts/test.ts', 'plain'],
 ]
 
 const quick = process.argv.includes('--static')
-for (const [what, command = '', ...words] of quick ? steps.slice(0, 3) : steps) {
+for (const [what, command = '', ...words] of quick ? steps.slice(0, -1) : steps) {
   console.log(`== ${what}`)
   const { status } = spawnSync(command, words, { stdio: 'inherit' })
   if (status !== 0) {

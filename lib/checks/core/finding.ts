@@ -2,12 +2,11 @@ import {
   type Extras,
   group,
   makeReporter as makePluginReporter,
-  type Phrase,
   type Finding as PluginFinding,
-  type StateChoice,
-  say,
   worst,
 } from '@lvs/plugin'
+import type { StateChoice } from '@lvs/plugin/runner'
+import { type Phrase, say } from '@lvs/plugin/text'
 import { type Action, addLastingSteps, mergeHints } from './action.ts'
 import { joinObserved, type Observed } from './observed.ts'
 import type { Impact, Rule, Rules } from './rule.ts'

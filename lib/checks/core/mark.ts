@@ -1,4 +1,4 @@
-import type { Span } from '@lvs/plugin'
+import type { Span } from '@lvs/plugin/runner'
 
 /** A part of one line of a text file. */
 export interface Mark extends Span {

@@ -1,4 +1,4 @@
-import { joinPhrases, type Phrase, type Placeholder, say } from '@lvs/plugin'
+import { joinPhrases, type Phrase, type Placeholder, say } from '@lvs/plugin/text'
 
 /** Lists phrases in a sentence, as joinWords() lists words. */
 export function listPhrases(items: readonly Phrase[], most = 5): Phrase {

@@ -1,3 +1,5 @@
+/** `@lvs/checks/core` has addresses, services, lists, actions and findings. */
+
 export {
   type Action,
   addLastingSteps,

@@ -1,3 +1,5 @@
+/** `@lvs/checks/facts` has the facts that the checks gather, and the functions that derive more of them. */
+
 export {
   type CheckedVip,
   type DatabaseResult,

@@ -1,3 +1,5 @@
+/** `@lvs/checks/options` has the option tables of the checks. */
+
 export { driftOptions, isSelected, serviceFilter } from '../ipvs-drift/options.ts'
 export { configOptions } from '../keepalived-config/options.ts'
 export { type DirectorOptions, directorOptions } from '../lvs-director/options.ts'

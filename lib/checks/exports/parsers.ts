@@ -1,3 +1,5 @@
+/** `@lvs/checks/parsers` has the parsers for keepalived.conf, logs, IPVS tables and firewalls, and their models. */
+
 export {
   namesAddress,
   type Protocol,

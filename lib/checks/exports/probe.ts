@@ -1,3 +1,5 @@
+/** `@lvs/checks/probe` has the ways to ask a host or the network, and their outcomes. */
+
 export { runInTurns, waitUntilIdle } from '../probe/concurrency.ts'
 export { explainChangeable, findDistrust, limitSight } from '../probe/distrust.ts'
 export { explainForeignLink, followLinksOfRoot, guardClosedFiles } from '../probe/files/closed-files.ts'

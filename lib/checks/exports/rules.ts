@@ -1,3 +1,5 @@
+/** `@lvs/checks/rules` has the rules of the checks, and the functions that apply one to facts. */
+
 export type { Part } from '../core/part.ts'
 export type { Basis, Impact, Links, Rule, RuleIdOf, Rules, Trait } from '../core/rule.ts'
 export { declareValues, type Values, type ValuesOf } from '../core/values.ts'

@@ -1,3 +1,5 @@
+/** `@lvs/checks/runtime` has what runs a check: its definition, the real probes, and the client of the privileged helper. */
+
 export { parts } from '../registry.ts'
 export { endpoint } from '../runtime/address-kinds.ts'
 export { type AnyMode, type Call, type Check, defineMode, type Surroundings } from '../runtime/check.ts'

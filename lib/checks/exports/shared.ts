@@ -1,3 +1,5 @@
+/** `@lvs/checks/shared` has the commands that make a fix survive a reboot. */
+
 export { fitToDirectors } from '../shared/fit-hints.ts'
 export { quietArp, showSnat } from '../shared/kernel/commands.ts'
 export { readSetting } from '../shared/kernel/gather.ts'

@@ -1,3 +1,5 @@
+/** `@lvs/checks/simulation` has the simulation of VRRP. */
+
 export {
   fingerprintLength,
   type Kernel,

@@ -1,5 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
-import { count, plural } from '@lvs/plugin/text'
+import { count, type Phrase, plural, say } from '@lvs/plugin/text'
 import { formatEndpoint } from '#core/endpoint.ts'
 import type { About } from '#core/finding.ts'
 import type { Mark } from '#core/mark.ts'

@@ -1,4 +1,4 @@
-import { canAlert, describeUnmatched } from '@lvs/plugin'
+import { canAlert, describeUnmatched } from '@lvs/plugin/runner'
 import { count } from '@lvs/plugin/text'
 import { formatEndpoint } from '#core/endpoint.ts'
 import type { Drift, ServiceDrift } from './compare/compare.ts'

@@ -1,13 +1,11 @@
 import {
   alerts,
-  familyIdle,
   file,
   flag,
   type Given,
   type Idle,
   type Kind,
   many,
-  parseDecimal,
   parseRange,
   percentRange,
   type Range,
@@ -15,11 +13,13 @@ import {
   single,
   withDefault,
 } from '@lvs/plugin'
+import { parseDecimal } from '@lvs/plugin/text'
 import { parseAddress, parseNetwork } from '#core/address.ts'
 import { type Endpoint, parseEndpoint } from '#core/endpoint.ts'
 import type { Service } from '#core/service.ts'
 import { isInSubnet } from '#core/subnet.ts'
 import { address } from '#runtime/address-kinds.ts'
+import { familyIdle } from '#runtime/families.ts'
 import {
   checkOrder,
   configDefault,

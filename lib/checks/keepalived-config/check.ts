@@ -1,5 +1,5 @@
-import { familyIdle } from '@lvs/plugin'
 import { type Check, defineMode } from '#runtime/check.ts'
+import { familyIdle } from '#runtime/families.ts'
 import { defineCheck } from '#runtime/suite.ts'
 import { judgeConfig, listConfigLabels } from './judge.ts'
 import { configOptions, validateConfig } from './options.ts'

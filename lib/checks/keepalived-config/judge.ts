@@ -1,4 +1,5 @@
-import { countMetric, describeUnmatched, group, type Level, levelOf, type Metric, state } from '@lvs/plugin'
+import { countMetric, group, type Level, type Metric, state } from '@lvs/plugin'
+import { describeUnmatched, levelOf } from '@lvs/plugin/runner'
 import { count } from '@lvs/plugin/text'
 import { sumOf } from '#core/lists.ts'
 import type { Finding } from '#findings.ts'

@@ -1,15 +1,5 @@
-import {
-  file,
-  flag,
-  type Given,
-  type Kind,
-  many,
-  parseRange,
-  type Range,
-  single,
-  text,
-  whyRangeNeverTriggers,
-} from '@lvs/plugin'
+import { file, flag, type Given, type Kind, many, parseRange, type Range, single, text } from '@lvs/plugin'
+import { whyRangeNeverTriggers } from '@lvs/plugin/runner'
 import { newestVersion } from '#parsers/keepalived/version.ts'
 import {
   configDefault,

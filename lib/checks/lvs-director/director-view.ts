@@ -1,5 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
-import { quoteWord } from '@lvs/plugin/text'
+import { type Phrase, quoteWord, say } from '@lvs/plugin/text'
 import { type Action, look } from '#core/action.ts'
 import { addressesOf, familyOf, isOfLoopback, vipsOf } from '#core/address.ts'
 import { describeAge } from '#core/days.ts'

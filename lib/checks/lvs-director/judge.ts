@@ -1,5 +1,6 @@
-import { describeUnmatched, group, spellHint } from '@lvs/plugin'
-import { count } from '@lvs/plugin/text'
+import { group } from '@lvs/plugin'
+import { describeUnmatched } from '@lvs/plugin/runner'
+import { count, spellHint } from '@lvs/plugin/text'
 import type { Finding } from '#findings.ts'
 import type { Manager } from '#probe/host/keepalived-manager.ts'
 import { valueIfOk } from '#probe/outcome.ts'

@@ -1,11 +1,9 @@
 import {
   duration,
-  families,
   file,
   flag,
   type Given,
   type Idle,
-  isGiven,
   type Kind,
   many,
   type Option,
@@ -15,6 +13,7 @@ import {
   range,
   single,
 } from '@lvs/plugin'
+import { families, isGiven } from '@lvs/plugin/runner'
 import { host } from '#runtime/address-kinds.ts'
 import {
   checkOrder,

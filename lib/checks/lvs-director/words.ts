@@ -1,5 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
-import { joinWords, plural, quoteWord } from '@lvs/plugin/text'
+import { joinWords, type Phrase, plural, quoteWord, say } from '@lvs/plugin/text'
 import { type Command, cutting, daemon, joinCommands, repeatFor } from '#core/action.ts'
 import { addressesOf, familyOf, fullLength } from '#core/address.ts'
 import { describeAge } from '#core/days.ts'

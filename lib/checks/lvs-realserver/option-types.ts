@@ -1,4 +1,5 @@
-import { canAlert, type Kind, parseRange, type Range, whyRangeNeverTriggers } from '@lvs/plugin'
+import { type Kind, parseRange, type Range } from '@lvs/plugin'
+import { canAlert, whyRangeNeverTriggers } from '@lvs/plugin/runner'
 import { parseAddress } from '#core/address.ts'
 import { parseEndpoint } from '#core/endpoint.ts'
 import type { Protocol } from '#core/service.ts'

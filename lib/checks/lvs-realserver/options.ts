@@ -1,17 +1,16 @@
 import {
   choice,
-  families,
   file,
   flag,
   type Given,
   type Idle,
   integer,
-  isGiven,
   many,
   single,
   text,
   withDefault,
 } from '@lvs/plugin'
+import { families, isGiven } from '@lvs/plugin/runner'
 import { configOptions } from '#keepalived-config/options.ts'
 import { address, host, interfaceName } from '#runtime/address-kinds.ts'
 import { checkConfigId, checkFamily, checkOrder, configOptionsFor } from '#shared/config-options.ts'

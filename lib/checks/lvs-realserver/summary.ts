@@ -1,15 +1,5 @@
-import {
-  countMetric,
-  group,
-  joinPhrases,
-  type Metric,
-  metricsOf,
-  type Phrase,
-  say,
-  spell,
-  state,
-} from '@lvs/plugin'
-import { count, joinWords, withVerb } from '@lvs/plugin/text'
+import { countMetric, group, type Metric, metricsOf, state } from '@lvs/plugin'
+import { count, joinPhrases, joinWords, type Phrase, say, spell, withVerb } from '@lvs/plugin/text'
 import { addressesOf, familyOf } from '#core/address.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { groupAlike } from '#core/group-alike.ts'

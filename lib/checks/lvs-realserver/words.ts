@@ -1,5 +1,4 @@
-import { joinPhrases, type Phrase } from '@lvs/plugin'
-import { joinWords, plural, quoteWord } from '@lvs/plugin/text'
+import { joinPhrases, joinWords, type Phrase, plural, quoteWord } from '@lvs/plugin/text'
 import { familyOf } from '#core/address.ts'
 import type { About } from '#core/finding.ts'
 import { partsOf, placeholder } from '#core/phrase.ts'

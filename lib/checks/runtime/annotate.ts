@@ -1,6 +1,6 @@
-import { type Finding, say, type Table, takesValue } from '@lvs/plugin'
-import { listGiven, tableOf } from '@lvs/plugin/runner'
-import { blameLookalike, hasTypographicQuotes, quote } from '@lvs/plugin/text'
+import type { Finding, Table } from '@lvs/plugin'
+import { listGiven, tableOf, takesValue } from '@lvs/plugin/runner'
+import { blameLookalike, hasTypographicQuotes, quote, say } from '@lvs/plugin/text'
 import type { Call } from './check.ts'
 
 /** Adds to a result what its reader should know about the call. */

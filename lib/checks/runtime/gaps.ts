@@ -1,4 +1,6 @@
-import { type Gap, gapLimit, spell, statementsOf } from '@lvs/plugin'
+import { type Gap, statementsOf } from '@lvs/plugin'
+import { gapLimit } from '@lvs/plugin/runner'
+import { spell } from '@lvs/plugin/text'
 import type { FindingOf } from '#core/finding.ts'
 
 /** Adds the gaps that the judge has not reported as problems, one for each subject. */

@@ -1,16 +1,5 @@
-import {
-  type CommonValues,
-  chosenFamily,
-  file,
-  flag,
-  type Kind,
-  many,
-  type Range,
-  type Single,
-  single,
-  text,
-  warnsFirst,
-} from '@lvs/plugin'
+import { chosenFamily, file, flag, type Kind, many, type Range, single, text, warnsFirst } from '@lvs/plugin'
+import type { CommonValues, Single } from '@lvs/plugin/runner'
 import { parseAddress } from '#core/address.ts'
 
 /** A keepalived.conf, as for keepalived -f. */

@@ -1,5 +1,5 @@
-import { countMetric, type Gap, group, type Metric, type Phrase, say, spell, state } from '@lvs/plugin'
-import { count, plural, withVerb } from '@lvs/plugin/text'
+import { countMetric, type Gap, group, type Metric, state } from '@lvs/plugin'
+import { count, type Phrase, plural, say, spell, withVerb } from '@lvs/plugin/text'
 import { groupAlike } from '#core/group-alike.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'

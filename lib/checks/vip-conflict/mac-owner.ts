@@ -1,5 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
-import { clean, listSome } from '@lvs/plugin/text'
+import { clean, listSome, type Phrase, say } from '@lvs/plugin/text'
 import type { About } from '#core/finding.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { hostAt, listPhrases, thisHost } from '#core/phrase.ts'

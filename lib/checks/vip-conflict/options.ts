@@ -1,6 +1,5 @@
 import {
   chosenFamily,
-  families,
   type Given,
   type Idle,
   integer,
@@ -9,6 +8,7 @@ import {
   single,
   withDefault,
 } from '@lvs/plugin'
+import { families } from '@lvs/plugin/runner'
 import { count } from '@lvs/plugin/text'
 import { familyOf } from '#core/address.ts'
 import { parseMac } from '#parsers/arp/mac.ts'

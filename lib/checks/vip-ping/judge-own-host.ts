@@ -1,5 +1,5 @@
-import { type Extras, metricsOf, say } from '@lvs/plugin'
-import { joinWords, quoteWord } from '@lvs/plugin/text'
+import { type Extras, metricsOf } from '@lvs/plugin'
+import { joinWords, quoteWord, say } from '@lvs/plugin/text'
 import { type Action, elsewhere, fix, look } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
 import type { About } from '#core/finding.ts'

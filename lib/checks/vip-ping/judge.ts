@@ -1,16 +1,6 @@
-import {
-  atLeast,
-  type Extras,
-  formatNumber,
-  group,
-  type Metric,
-  type Phrase,
-  type State,
-  say,
-  state,
-} from '@lvs/plugin'
+import { atLeast, type Extras, group, type Metric, type State, state } from '@lvs/plugin'
 import { override } from '@lvs/plugin/runner'
-import { count, quoteWord } from '@lvs/plugin/text'
+import { count, formatNumber, type Phrase, quoteWord, say } from '@lvs/plugin/text'
 import { elsewhere, fix, look } from '#core/action.ts'
 import { parseAddress } from '#core/address.ts'
 import { type About, combineProblems } from '#core/finding.ts'

@@ -1,4 +1,5 @@
-import { integer, type Kind, parseDecimal } from '@lvs/plugin'
+import { integer, type Kind } from '@lvs/plugin'
+import { parseDecimal } from '@lvs/plugin/text'
 import { parseAddress } from '#core/address.ts'
 
 /** The limits of one state. */

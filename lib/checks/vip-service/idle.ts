@@ -1,4 +1,5 @@
-import { type Given, type Idle, idleOnMetrics } from '@lvs/plugin'
+import type { Given, Idle } from '@lvs/plugin'
+import { idleOnMetrics } from '@lvs/plugin/runner'
 import type { HttpGiven } from './http/options.ts'
 import { asksForPage, followsRedirects, usesTls } from './http/request.ts'
 import type { ServiceOptions, serviceOptions } from './options.ts'

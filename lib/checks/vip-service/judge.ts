@@ -1,5 +1,6 @@
-import { group, say, statementsOf } from '@lvs/plugin'
+import { group, statementsOf } from '@lvs/plugin'
 import { override } from '@lvs/plugin/runner'
+import { say } from '@lvs/plugin/text'
 import { familyOf, parseAddress } from '#core/address.ts'
 import { formatEndpoint, parseEndpoint } from '#core/endpoint.ts'
 import { type About, prefixLabels } from '#core/finding.ts'

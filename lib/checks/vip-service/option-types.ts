@@ -1,13 +1,5 @@
-import {
-  canAlert,
-  choice,
-  type Kind,
-  parseRange,
-  type Range,
-  range,
-  text,
-  whyRangeNeverTriggers,
-} from '@lvs/plugin'
+import { choice, type Kind, parseRange, type Range, range, text } from '@lvs/plugin'
+import { canAlert, whyRangeNeverTriggers } from '@lvs/plugin/runner'
 import { quote } from '@lvs/plugin/text'
 import { type Endpoint, parseEndpoint, parseHost } from '#core/endpoint.ts'
 import type { TlsVersion } from '#probe/net/target.ts'

@@ -10,8 +10,7 @@ import {
   type Reload,
 } from '@lvs/checks/parsers'
 import { readLogOf, valueIfOk } from '@lvs/checks/probe'
-import { spell } from '@lvs/plugin'
-import { shorten } from '@lvs/plugin/text'
+import { shorten, spell } from '@lvs/plugin/text'
 import type { History, LogEvent, Past } from '#wire/answer.ts'
 import { logNotes } from '#wire/write-answer.ts'
 import type { Context } from './run-check.ts'

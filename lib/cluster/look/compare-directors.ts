@@ -18,7 +18,8 @@ import {
 } from '@lvs/checks/parsers'
 import { type Finding as CheckFinding, stateOf } from '@lvs/checks/rules'
 import { fitToDirectors } from '@lvs/checks/shared'
-import { group, severity, spell, state } from '@lvs/plugin'
+import { group, severity, state } from '@lvs/plugin'
+import { spell } from '@lvs/plugin/text'
 import type { Finding } from '#rules/findings.ts'
 import { type Director, vipsOf } from '#site/file/directors.ts'
 

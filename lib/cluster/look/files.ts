@@ -3,7 +3,7 @@
 import { fix } from '@lvs/checks/core'
 import type { ConfigFacts } from '@lvs/checks/facts'
 import { readModel } from '@lvs/checks/probe'
-import { spell } from '@lvs/plugin'
+import { spell } from '@lvs/plugin/text'
 import { type Context, runCheck } from '#agent/run-check.ts'
 import { type Director, nameDirectors } from '#site/file/directors.ts'
 import { readCluster } from '#site/file/read-cluster.ts'

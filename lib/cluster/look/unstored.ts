@@ -1,5 +1,7 @@
 import type { Failure, Outcome, Probes } from '@lvs/checks/probe'
-import { type Gap, spellHint, storeGap } from '@lvs/plugin'
+import type { Gap } from '@lvs/plugin'
+import { storeGap } from '@lvs/plugin/runner'
+import { spellHint } from '@lvs/plugin/text'
 import type { Snapshot } from '#wire/look.ts'
 
 /**

@@ -1,8 +1,7 @@
 /** How the sentence of a problem names the parts of a cluster. */
 
 import { partsOf, shortenKey } from '@lvs/checks/core'
-import { type Placeholder, spell } from '@lvs/plugin'
-import { tidy } from '@lvs/plugin/runner'
+import { type Placeholder, spell, tidy } from '@lvs/plugin/text'
 import { keyForClients } from '#site/plan/address-index.ts'
 import type { VirtualService } from '#wire/layout.ts'
 import type { Parts } from './parts.ts'

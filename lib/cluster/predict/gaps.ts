@@ -2,7 +2,8 @@
 
 import { type Action, daemon, elsewhere, fix, groupAlike, runCommand, unique } from '@lvs/checks/core'
 import { newestVersion, unknownVersion } from '@lvs/checks/parsers'
-import { type Gap, storeGap } from '@lvs/plugin'
+import type { Gap } from '@lvs/plugin'
+import { storeGap } from '@lvs/plugin/runner'
 import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import { describeProblem } from '#model/names.ts'

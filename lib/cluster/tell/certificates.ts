@@ -12,8 +12,8 @@ import {
   shortenKey,
   unique,
 } from '@lvs/checks/core'
-import { mentionGaps, type State, severity, state } from '@lvs/plugin'
-import { joinWords } from '@lvs/plugin/text'
+import { type State, severity, state } from '@lvs/plugin'
+import { joinWords, mentionGaps } from '@lvs/plugin/text'
 import { dayMs } from '#model/certificates.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { adviseReload } from '#model/group/renewals.ts'

@@ -1,5 +1,5 @@
 import type { NonEmpty } from '@lvs/checks/core'
-import { type Folded, longestFirstLine } from '@lvs/plugin/runner'
+import { type Folded, longestFirstLine } from '@lvs/plugin/text'
 import { findCutOff } from '#diagnose/cut-off.ts'
 import type { Details } from '#diagnose/details.ts'
 import { findDisagreement } from '#diagnose/health-checks.ts'

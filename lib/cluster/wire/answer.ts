@@ -13,7 +13,7 @@ import {
   type TypeOf,
 } from '@lvs/checks/parsers'
 import type { Kernel, Link, Load, Sample, TableRow } from '@lvs/checks/simulation'
-import { type Phrase, type Placeholder, spell } from '@lvs/plugin'
+import { type Phrase, type Placeholder, spell } from '@lvs/plugin/text'
 import * as z from 'zod'
 import type { KnownValues } from '#rules/findings.ts'
 import { certificateEnd, chainSchema, limitsSchema } from './certificate.ts'

@@ -1,4 +1,5 @@
-import { type Kind, parseState, type State } from '@lvs/plugin'
+import type { Kind, State } from '@lvs/plugin'
+import { parseState } from '@lvs/plugin/runner'
 import type { Levels } from './levels.ts'
 
 /** The services of one question: the main one, and those with a number. */

@@ -4,7 +4,7 @@
  */
 
 import type { Action } from '@lvs/checks/core'
-import { spellHint } from '@lvs/plugin'
+import { spellHint } from '@lvs/plugin/text'
 
 export type SentAction = Action & { readonly terminalCommand?: string }
 

@@ -1,8 +1,20 @@
+/** `@lvs/plugin/runner` has the single steps of a run, for a suite that extends them or runs many checks in one process. */
+
 export type { Call, Examined, Run, Suite, Supervisor, Surroundings } from '../check.ts'
-export { commonOptions, commonOptionsBeside, validateCommon } from '../options/common.ts'
+export {
+  type CommonValues,
+  commonOptions,
+  commonOptionsBeside,
+  families,
+  idleOnMetrics,
+  validateCommon,
+} from '../options/common.ts'
 export { readFileWords } from '../options/extra-opts/expand.ts'
 export type { IniFiles } from '../options/extra-opts/files.ts'
 export { columns, helpOf, renderSections, wrap } from '../options/help.ts'
+export { describeUnmatched, isGiven } from '../options/idle.ts'
+export { type Single, takesValue } from '../options/option.ts'
+export { whyRangeNeverTriggers } from '../options/option-types.ts'
 export {
   asksFor,
   defaultsOf,
@@ -11,18 +23,6 @@ export {
   parseOptions,
   textsOf,
 } from '../options/parse.ts'
-export {
-  addPlace,
-  type Folded,
-  findLeadingPlace,
-  fold,
-  isAside,
-  isContinuation,
-  longestFirstLine,
-  separateBrackets,
-  splitSentences,
-  tidy,
-} from '../output/fold.ts'
 export { afterFailedWrite, describeUnwritten, printResult, type Result } from '../output/print.ts'
 export {
   describeFamilies,
@@ -34,9 +34,11 @@ export {
   stateNumbers,
 } from '../output/prometheus.ts'
 export { countOmitted, paint, perfdataLimit, renderFacts, renderLine, renderText } from '../output/render.ts'
-export { cleanCommand, cleanStep, fitsFirstLine, numberCommands } from '../output/show-command.ts'
-export { cutLists, override } from '../result/finding.ts'
+export { cutLists, levelOf, override, type Span, type StateChoice } from '../result/finding.ts'
+export { gapLimit, storeGap } from '../result/gap.ts'
+export { canAlert } from '../result/range.ts'
 export { findRuleId } from '../result/rule.ts'
+export { parseState } from '../result/state.ts'
 export { describeBug, listGiven, loadCall, readCall, reportBug, tableOf, withoutReason } from '../run/call.ts'
 export { graceMs, type RunningDeadline, startDeadline } from '../run/clock.ts'
 export { readLostTime, watchLostTime } from '../run/lost-time.ts'

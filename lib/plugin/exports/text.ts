@@ -1,3 +1,22 @@
+/** `@lvs/plugin/text` builds the sentences of a result, and makes text from outside safe to print. */
+
+export {
+  addPlace,
+  type Folded,
+  findLeadingPlace,
+  fold,
+  isAside,
+  isContinuation,
+  longestFirstLine,
+  separateBrackets,
+  splitSentences,
+  tidy,
+} from '../output/fold.ts'
+export { cleanCommand, cleanStep, fitsFirstLine, numberCommands } from '../output/show-command.ts'
+export { spellAction, spellHint } from '../result/action.ts'
+export { mentionGaps } from '../result/gap.ts'
+export { joinPhrases, type Phrase, type Placeholder, say, spell } from '../result/phrase.ts'
+export { describeRange, formatNumber, parseDecimal } from '../result/range.ts'
 export {
   blameLookalike,
   explainLookalike,

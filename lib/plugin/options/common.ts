@@ -50,6 +50,7 @@ export const commonOptions = {
   }),
 } as const
 
+/** The values of the options that every check has. */
 export type CommonValues = Values<typeof commonOptions>
 
 /** For options that only change sentences. */
@@ -59,14 +60,8 @@ export function idleOnMetrics<const Name extends string>(...options: readonly Na
 
 export const commonIdle: readonly Idle<CommonValues>[] = [idleOnMetrics('verbose')]
 
+/** The names of -4 and -6. */
 export const families = ['use-ipv4', 'use-ipv6'] as const
-
-/** For a check that reads only this host. */
-export const familyIdle: Idle<CommonValues> = {
-  options: families,
-  when: 'here: the check always looks at both families',
-  applies: () => true,
-}
 
 /** The problem with these options, as a sentence. */
 export function validateCommon(values: CommonValues): string | undefined {

@@ -136,6 +136,7 @@ export function columns(left: string, right: string, gutter = 30): string[] {
   return [first, ...lines.map(line => ' '.repeat(gutter) + line)]
 }
 
+/** Breaks a text into lines of at most `limit` characters, between words. */
 export function wrap(text: string, limit: number): string[] {
   const lines: string[] = []
   let line = ''

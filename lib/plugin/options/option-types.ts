@@ -2,6 +2,7 @@ import { canAlert, parseDecimal, parseRange, type Range } from '../result/range.
 import { parseState, type State } from '../result/state.ts'
 import type { Kind } from './option.ts'
 
+/** A whole number from `min` to `max`. */
 export function integer(min: number, max: number, placeholder = 'N', what = 'a whole number'): Kind<number> {
   return {
     placeholder,
@@ -36,15 +37,18 @@ export function range(unit: string, example: string, max?: number): Kind<Range> 
   }
 }
 
+/** A threshold range for a percentage. */
 export function percentRange(example: string): Kind<Range> {
   return range('percent', example, 100)
 }
 
+/** Why no value from 0 to `max` can alert with this range; undefined if one can. */
 export function whyRangeNeverTriggers(value: Range, max?: number): string | undefined {
   if (!canAlert(value)) return 'it accepts every value'
   return canAlert(value, max) ? undefined : `the value is at most ${max}`
 }
 
+/** One of these words. */
 export function choice<T extends string>(...words: readonly T[]): Kind<T> {
   return {
     placeholder: words.join('|'),
@@ -64,11 +68,13 @@ export function text(placeholder: string, example: string): Kind<string> {
   }
 }
 
+/** A TCP or UDP port. */
 export const port: Kind<number> = {
   ...integer(1, 65_535, 'PORT', 'a port'),
   advise: text => (/^\d+[,:-]/.test(text) ? 'use one check for each port' : undefined),
 }
 
+/** The path of a file. */
 export const file: Kind<string> = {
   ...text('FILE', '/etc/ssl/certs/ca-certificates.crt'),
   expected: 'a file name',

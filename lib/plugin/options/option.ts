@@ -81,6 +81,7 @@ export interface Maybe<T> extends Described {
   readonly kind: Kind<T>
 }
 
+/** The declaration of one option. */
 export type Option = Flag | Count | Single<unknown> | Many<unknown> | Maybe<unknown>
 
 /** The options of a check by their long names. The single source of parser, help, docs and definitions. */
@@ -102,12 +103,15 @@ type ValueOf<O> =
 /** The typed values of all options in a table. */
 export type Values<T extends Table> = { readonly [Name in keyof T]: ValueOf<T[Name]> }
 
+/** Makes an option without a value, such as `--ssl`. */
 export function flag(about: Described): Flag {
   return { type: 'flag', ...about }
 }
+/** Makes an option that counts its uses, such as `-vvv`. */
 export function counter(about: Described): Count {
   return { type: 'count', ...about }
 }
+/** Makes an option with one value, which is undefined if the option is not given. */
 export function single<T>(kind: Kind<T>, about: Described): Single<T> {
   return { type: 'single', kind, ...about }
 }
@@ -121,15 +125,18 @@ export function withDefault<T>(
   if (fallback === undefined) throw new Error(`the default ${text} is not ${kind.expected}`)
   return { type: 'single', kind, fallback, fallbackText: text, ...about }
 }
+/** Makes an option that may be repeated. Its value is a list. */
 export function many<T>(kind: Kind<T>, about: Omit<Many<T>, 'type' | 'kind'>): Many<T> {
   return { type: 'many', kind, ...about }
 }
+/** Makes an option whose value is optional, and must be attached: `-S` or `-S1.2`. */
 export function maybe<T>(kind: Kind<T>, about: Described): Maybe<T> {
   return { type: 'maybe', kind, ...about }
 }
 
 export type WithValue = Exclude<Option, Flag | Count>
 
+/** True unless the option is a flag or a counter. */
 export function takesValue(option: Option | undefined): option is WithValue {
   return option !== undefined && 'kind' in option
 }

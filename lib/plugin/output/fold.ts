@@ -2,9 +2,10 @@
 
 import { shorten } from '../text/text.ts'
 
-/** A phone shows so many characters of a notification. */
+/** The length of the first line of an alarm. A phone shows so many characters of a notification. */
 export const longestFirstLine: number = 160
 
+/** A text that is split into a first line and a rest. */
 export interface Folded {
   readonly line: string
   /** The sentences that the line lacks, or has only in part. */
@@ -52,16 +53,17 @@ function continueSentence(sentence: string, start: string): string[] {
   return lacking === '' ? [] : [`... ${tidy(lacking)}`]
 }
 
-/** A line of `rest` continues the sentence of the first line. */
+/** True if a line of `rest` continues the sentence of the first line. */
 export function isContinuation(line: string = ''): boolean {
   return line.startsWith('... ')
 }
 
-/** It adds nothing but brackets. */
+/** True if a line of `rest` adds nothing but brackets. */
 export function isAside(line: string): boolean {
   return removeBrackets(line) === '...'
 }
 
+/** Splits a text at each full stop outside of quotes and brackets. */
 export function splitSentences(text: string): string[] {
   const bounded: string = shorten(text, longestText)
   const ends: number[] = findBreaks(bounded, /\. /g)
@@ -101,17 +103,17 @@ function removeBrackets(text: string): string {
   return text.replace(brackets, '')
 }
 
-/** `it fails (timeout) (and 2 more)` becomes `it fails (timeout), and 2 more`. */
+/** Avoids brackets in a row: `it fails (timeout) (and 2 more)` becomes `it fails (timeout), and 2 more`. */
 export function separateBrackets(text: string): string {
   return text.includes(') (') ? text.replace(/(?<=\)) \(((?:[^()]|\([^()]*\))*)\)/g, ', $1') : text
 }
 
-/** `did you mean check? See site.yaml:3:5` */
+/** Ends a sentence with its place in a file: `did you mean check? See site.yaml:3:5` */
 export function addPlace(sentence: string, place: string | undefined): string {
   return place === undefined ? sentence : `${sentence}${/[.?]$/.test(sentence) ? '' : '.'} See ${place}`
 }
 
-/** A sentence that does not begin with a path, and has no brackets in a row. */
+/** Rewrites a sentence so that it does not begin with a path, and has no brackets in a row. */
 export function tidy(sentence: string): string {
   const place: string | undefined = findLeadingPlace(sentence)
   const text: string = place === undefined ? sentence : addPlace(sentence.slice(place.length + 2), place)
@@ -120,6 +122,7 @@ export function tidy(sentence: string): string {
   return separateBrackets(path === undefined ? text : `the ${noun} ${text}`)
 }
 
+/** The `FILE:LINE:COLUMN` with which a sentence begins, if any. */
 export function findLeadingPlace(sentence: string): string | undefined {
   return leadingPlace.exec(sentence.slice(0, longestText))?.[0]
 }

@@ -4,6 +4,7 @@
  * that it has refused.
  */
 
+/** A character that resembles an ASCII one, with its position. Word processors and input methods produce them. */
 export interface Lookalike {
   readonly kind: 'space' | 'invisible' | 'visible'
   readonly character: string
@@ -87,6 +88,7 @@ export function* findLookalikes(text: string): Generator<Lookalike, undefined> {
   }
 }
 
+/** A line of a file that contains a lookalike. */
 export interface PastedLine extends Lookalike {
   /** From 1. */
   readonly line: number

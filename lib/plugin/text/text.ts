@@ -75,6 +75,7 @@ export function withVerb(names: readonly string[], one = 'is', several = 'are', 
   return `${joinWords(names, most)} ${plural(names.length, one, several)}`
 }
 
+/** Capitalizes the first letter. */
 export function upperFirst(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1)
 }

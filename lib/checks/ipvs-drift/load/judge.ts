@@ -1,6 +1,6 @@
-import { judgeMetric, say } from '@lvs/plugin'
+import { judgeMetric } from '@lvs/plugin'
 import { countOmitted, perfdataLimit } from '@lvs/plugin/runner'
-import { count, formatSize } from '@lvs/plugin/text'
+import { count, formatSize, say } from '@lvs/plugin/text'
 import { fix, look } from '#core/action.ts'
 import { joinAlike, withoutMetrics } from '#core/finding.ts'
 import { hostAt } from '#core/phrase.ts'

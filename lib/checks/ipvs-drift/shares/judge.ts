@@ -1,5 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
-import { count, plural } from '@lvs/plugin/text'
+import { count, type Phrase, plural, say } from '@lvs/plugin/text'
 import { fix, type Hint, look } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'
 import { groupAlike } from '#core/group-alike.ts'

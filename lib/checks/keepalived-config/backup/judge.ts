@@ -1,5 +1,5 @@
-import { alerts, describeRange, type Metric, state } from '@lvs/plugin'
-import { quoteWord } from '@lvs/plugin/text'
+import { alerts, type Metric, state } from '@lvs/plugin'
+import { describeRange, quoteWord } from '@lvs/plugin/text'
 import { fix, look } from '#core/action.ts'
 import { describeDays } from '#core/days.ts'
 import type { Finding } from '#findings.ts'

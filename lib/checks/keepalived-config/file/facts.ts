@@ -1,4 +1,4 @@
-import type { Phrase } from '@lvs/plugin'
+import type { Phrase } from '@lvs/plugin/text'
 import type { Diagnostic } from '#parsers/keepalived/diagnostic.ts'
 import type { ConfigRuleId } from '../rules.ts'
 

@@ -1,5 +1,4 @@
-import { say } from '@lvs/plugin'
-import { count, joinWords } from '@lvs/plugin/text'
+import { count, joinWords, say } from '@lvs/plugin/text'
 import { fix, look } from '#core/action.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'

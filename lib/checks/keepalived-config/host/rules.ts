@@ -1,4 +1,4 @@
-import type { Phrase } from '@lvs/plugin'
+import type { Phrase } from '@lvs/plugin/text'
 import type { Rule } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 import type { ConfigRule } from '#parsers/keepalived/config-rule.ts'

@@ -1,7 +1,6 @@
 /** The one explanation of why a standby does not take over: for --peer, status, what-if and check_lvs_failover. */
 
-import { type Phrase, say } from '@lvs/plugin'
-import { joinWords, plural } from '@lvs/plugin/text'
+import { joinWords, type Phrase, plural, say } from '@lvs/plugin/text'
 import { describeAge } from '#core/days.ts'
 import type { Tracked } from '#simulation/situation.ts'
 import type { Obstacle } from '#simulation/vrrp/course.ts'

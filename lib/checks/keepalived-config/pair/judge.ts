@@ -1,5 +1,5 @@
-import { say, state } from '@lvs/plugin'
-import { count, joinWords } from '@lvs/plugin/text'
+import { state } from '@lvs/plugin'
+import { count, joinWords, say } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import { joinAlike } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'

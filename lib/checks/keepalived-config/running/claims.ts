@@ -1,5 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
-import { findLeadingPlace } from '@lvs/plugin/runner'
+import { findLeadingPlace, type Phrase, say } from '@lvs/plugin/text'
 import { partsOf } from '#core/phrase.ts'
 import type { ConfigRuleId } from '../rules.ts'
 

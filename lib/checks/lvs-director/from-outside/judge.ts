@@ -1,5 +1,5 @@
-import { formatNumber, group, type Metric, type Phrase, say, state } from '@lvs/plugin'
-import { quoteWord } from '@lvs/plugin/text'
+import { group, type Metric, state } from '@lvs/plugin'
+import { formatNumber, type Phrase, quoteWord, say } from '@lvs/plugin/text'
 import { elsewhere, fix, look } from '#core/action.ts'
 import { parseAddress } from '#core/address.ts'
 import type { About } from '#core/finding.ts'

@@ -1,4 +1,4 @@
-import { say } from '@lvs/plugin'
+import { say } from '@lvs/plugin/text'
 import type { Finding } from '#findings.ts'
 import { believeClients, type Contradiction, contradictFilter } from '#shared/connected-clients.ts'
 import type { DirectorView } from '../director-view.ts'

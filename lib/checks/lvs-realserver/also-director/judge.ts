@@ -1,5 +1,4 @@
-import { say } from '@lvs/plugin'
-import { count, joinWords } from '@lvs/plugin/text'
+import { count, joinWords, say } from '@lvs/plugin/text'
 import { type Action, fix, joinCommands } from '#core/action.ts'
 import { addressesOf, familyOf } from '#core/address.ts'
 import { hostAt, placeholder } from '#core/phrase.ts'

@@ -1,5 +1,5 @@
-import { say, state } from '@lvs/plugin'
-import { formatCount, joinWords, plural, withVerb } from '@lvs/plugin/text'
+import { state } from '@lvs/plugin'
+import { formatCount, joinWords, plural, say, withVerb } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'

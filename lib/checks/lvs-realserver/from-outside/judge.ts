@@ -1,5 +1,5 @@
-import { group, joinPhrases } from '@lvs/plugin'
-import { joinWords, plural } from '@lvs/plugin/text'
+import { group } from '@lvs/plugin'
+import { joinPhrases, joinWords, plural } from '@lvs/plugin/text'
 import { parseAddress } from '#core/address.ts'
 import { prefixLabels } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'

@@ -1,5 +1,4 @@
-import { say } from '@lvs/plugin'
-import { joinWords, quoteWord } from '@lvs/plugin/text'
+import { joinWords, quoteWord, say } from '@lvs/plugin/text'
 import { type Action, elsewhere, fix, look, orElse, runCommand } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
 import { thisHost } from '#core/phrase.ts'

@@ -1,5 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
-import { joinWords, quoteWord } from '@lvs/plugin/text'
+import { joinWords, type Phrase, quoteWord, say } from '@lvs/plugin/text'
 import { fix, repeatFor, runCommand } from '#core/action.ts'
 import { fullLength } from '#core/address.ts'
 import { thisHost } from '#core/phrase.ts'

@@ -1,5 +1,5 @@
-import { formatNumber, type Metric, worstFirst } from '@lvs/plugin'
-import { count } from '@lvs/plugin/text'
+import { type Metric, worstFirst } from '@lvs/plugin'
+import { count, formatNumber } from '@lvs/plugin/text'
 import { look } from '#core/action.ts'
 import type { Finding } from '#findings.ts'
 import type { LocalFacts } from '../facts.ts'

@@ -1,5 +1,6 @@
-import { describeUnmatched, group, say, spell, state } from '@lvs/plugin'
-import { joinWords, quoteWord, withVerb } from '@lvs/plugin/text'
+import { group, state } from '@lvs/plugin'
+import { describeUnmatched } from '@lvs/plugin/runner'
+import { joinWords, quoteWord, say, spell, withVerb } from '@lvs/plugin/text'
 import { spellLog } from '#balancers/balancers.ts'
 import { describeSkipped } from '#balancers/program.ts'
 import { fix, look } from '#core/action.ts'

@@ -1,5 +1,4 @@
-import { say } from '@lvs/plugin'
-import { joinWords } from '@lvs/plugin/text'
+import { joinWords, say } from '@lvs/plugin/text'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import type { Ruleset } from '#parsers/firewall/ruleset.ts'

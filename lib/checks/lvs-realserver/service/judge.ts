@@ -1,5 +1,4 @@
-import { say } from '@lvs/plugin'
-import { count, joinWords, plural } from '@lvs/plugin/text'
+import { count, joinWords, plural, say } from '@lvs/plugin/text'
 import { fix, look } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
 import { joinAlike } from '#core/finding.ts'

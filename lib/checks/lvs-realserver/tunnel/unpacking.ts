@@ -1,7 +1,6 @@
 /** Whether a real server unpacks what the directors send. The monitoring host asks this too, if only it knows both. */
 
-import { type Phrase, say } from '@lvs/plugin'
-import { joinWords, plural, quoteWord } from '@lvs/plugin/text'
+import { joinWords, type Phrase, plural, quoteWord, say } from '@lvs/plugin/text'
 import { type Action, elsewhere, fix, runCommand } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
 import type { About } from '#core/finding.ts'

@@ -1,5 +1,4 @@
-import { say } from '@lvs/plugin'
-import { count, plural, quoteWord } from '@lvs/plugin/text'
+import { count, plural, quoteWord, say } from '@lvs/plugin/text'
 import { type Action, fix, joinCommands, repeatFor, runCommand } from '#core/action.ts'
 import { addressesOf, fullLength } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'

@@ -1,5 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
-import { joinWords } from '@lvs/plugin/text'
+import { joinWords, type Phrase, say } from '@lvs/plugin/text'
 import { familyOf } from '#core/address.ts'
 import type { About } from '#core/finding.ts'
 import { thisHost } from '#core/phrase.ts'

@@ -1,4 +1,4 @@
-import type { Phrase } from '@lvs/plugin'
+import type { Phrase } from '@lvs/plugin/text'
 import type { Action, Hint } from '#core/action.ts'
 
 /** What the log shows before a change. Plain JSON: an agent sends it to the monitoring host. */

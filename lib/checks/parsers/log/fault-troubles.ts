@@ -1,5 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
-import { quoteWord } from '@lvs/plugin/text'
+import { type Phrase, quoteWord, say } from '@lvs/plugin/text'
 import { type Action, daemon, fix, look, runAfter, runCommand } from '#core/action.ts'
 import type { About } from '#core/finding.ts'
 import { thisHost } from '#core/phrase.ts'

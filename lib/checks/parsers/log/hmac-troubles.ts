@@ -1,4 +1,4 @@
-import { say } from '@lvs/plugin'
+import { say } from '@lvs/plugin/text'
 import { daemon, elsewhere, fix, look } from '#core/action.ts'
 import { hostAt } from '#core/phrase.ts'
 import { from, ofInstance, sender, thisDirector } from './instance-line.ts'

@@ -1,5 +1,4 @@
-import { say } from '@lvs/plugin'
-import { quoteWord } from '@lvs/plugin/text'
+import { quoteWord, say } from '@lvs/plugin/text'
 import { daemon, fix, look, runCommand } from '#core/action.ts'
 import { thisHost } from '#core/phrase.ts'
 import { findMemory, findMemoryUser, linkDown, updateKeepalived } from './process-troubles.ts'

@@ -1,4 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
+import { type Phrase, say } from '@lvs/plugin/text'
 import { type Action, elsewhere, fix, look } from '#core/action.ts'
 import { hostAt } from '#core/phrase.ts'
 import { from, instanceName, ofInstance, sender } from './instance-line.ts'

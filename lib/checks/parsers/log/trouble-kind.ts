@@ -1,4 +1,4 @@
-import type { Phrase } from '@lvs/plugin'
+import type { Phrase } from '@lvs/plugin/text'
 import type { Action } from '#core/action.ts'
 import type { About } from '#core/finding.ts'
 import type { LogChild, LogLine, Trouble } from './event.ts'

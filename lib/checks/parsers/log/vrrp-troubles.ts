@@ -1,4 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
+import { type Phrase, say } from '@lvs/plugin/text'
 import { daemon, elsewhere, fix, look } from '#core/action.ts'
 import { hostAt } from '#core/phrase.ts'
 import { from, instanceName, ofInstance, sender, thisDirector } from './instance-line.ts'

@@ -1,6 +1,6 @@
 /** All code loads and saves its state through openStored(). Each failure becomes a gap, so no caller can drop one. */
 
-import { storeGap } from '@lvs/plugin'
+import { storeGap } from '@lvs/plugin/runner'
 import { formatSize } from '@lvs/plugin/text'
 import { type Noting, noteGap } from '../gaps.ts'
 import { type Failure, failure, type Outcome } from '../outcome.ts'

@@ -1,4 +1,5 @@
-import { type Deadline, storeGap } from '@lvs/plugin'
+import type { Deadline } from '@lvs/plugin'
+import { storeGap } from '@lvs/plugin/runner'
 import { fix, type Hint } from '#core/action.ts'
 import { sudoersRule, withTimeout } from '#core/sudoers-word.ts'
 import { hasRefused, isConfined, isOfSudo } from '#parsers/host/sudo-messages.ts'

@@ -1,7 +1,8 @@
 /** What the result of a check says about a door that has not helped it. */
 
-import { group, say, statementsOf, worst } from '@lvs/plugin'
+import { group, statementsOf, worst } from '@lvs/plugin'
 import { applyStates, listGiven } from '@lvs/plugin/runner'
+import { say } from '@lvs/plugin/text'
 import { type FindingOf, makeReporter } from '#core/finding.ts'
 import { thisHost } from '#core/phrase.ts'
 import { locateConfig } from '#probe/host/keepalived-config.ts'

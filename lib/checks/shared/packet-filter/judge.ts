@@ -1,4 +1,5 @@
-import { type CommonValues, spellAction } from '@lvs/plugin'
+import type { CommonValues } from '@lvs/plugin/runner'
+import { spellAction } from '@lvs/plugin/text'
 import { makeReporter } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'
 import { follow } from '#parsers/firewall/follow.ts'

@@ -1,5 +1,5 @@
-import { type Phrase, say, spell, state } from '@lvs/plugin'
-import { clean, quote } from '@lvs/plugin/text'
+import { state } from '@lvs/plugin'
+import { clean, type Phrase, quote, say, spell } from '@lvs/plugin/text'
 import { type Action, elsewhere, fix, look, rollOut } from '#core/action.ts'
 import { type About, joinAbout } from '#core/finding.ts'
 import { hostAt } from '#core/phrase.ts'

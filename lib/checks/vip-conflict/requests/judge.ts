@@ -1,5 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
-import { quoteWord } from '@lvs/plugin/text'
+import { type Phrase, quoteWord, say } from '@lvs/plugin/text'
 import { type Hint, look } from '#core/action.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'

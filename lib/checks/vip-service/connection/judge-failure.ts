@@ -1,4 +1,5 @@
-import { group, say } from '@lvs/plugin'
+import { group } from '@lvs/plugin'
+import { say } from '@lvs/plugin/text'
 import { type Action, fix } from '#core/action.ts'
 import { parseEndpoint } from '#core/endpoint.ts'
 import type { Finding } from '#findings.ts'

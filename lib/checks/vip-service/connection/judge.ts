@@ -1,5 +1,6 @@
-import { type Metric, type Phrase, say } from '@lvs/plugin'
+import type { Metric } from '@lvs/plugin'
 import { overload } from '@lvs/plugin/runner'
+import { type Phrase, say } from '@lvs/plugin/text'
 import { parseEndpoint } from '#core/endpoint.ts'
 import { type About, combineProblems, type Reporter } from '#core/finding.ts'
 import { hostAt } from '#core/phrase.ts'

@@ -1,7 +1,7 @@
 /** These problems concern a server and not one connection. So they stand beside the verdict on the connections. */
 
-import { group, type Phrase, say } from '@lvs/plugin'
-import { count, formatSize, plural } from '@lvs/plugin/text'
+import { group } from '@lvs/plugin'
+import { count, formatSize, type Phrase, plural, say } from '@lvs/plugin/text'
 import { fix, look } from '#core/action.ts'
 import { parseAddress } from '#core/address.ts'
 import { describeAge } from '#core/days.ts'

@@ -1,5 +1,4 @@
-import { say } from '@lvs/plugin'
-import { joinWords, quote } from '@lvs/plugin/text'
+import { joinWords, quote, say } from '@lvs/plugin/text'
 import { type Action, elsewhere, fix, look } from '#core/action.ts'
 import type { About } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'

@@ -1,5 +1,4 @@
-import { say } from '@lvs/plugin'
-import { quote } from '@lvs/plugin/text'
+import { quote, say } from '@lvs/plugin/text'
 import { type Action, fix, look, orElse } from '#core/action.ts'
 import type { About } from '#core/finding.ts'
 import { type Protocol, productNames, type Standing } from '#parsers/exchange/standing.ts'

@@ -1,14 +1,5 @@
-import {
-  alerts,
-  describeRange,
-  formatNumber,
-  type Metric,
-  type Phrase,
-  type State,
-  say,
-  state,
-} from '@lvs/plugin'
-import { count, quote, shorten } from '@lvs/plugin/text'
+import { alerts, type Metric, type State, state } from '@lvs/plugin'
+import { count, describeRange, formatNumber, type Phrase, quote, say, shorten } from '@lvs/plugin/text'
 import { fix, look } from '#core/action.ts'
 import { parseAddress } from '#core/address.ts'
 import type { About } from '#core/finding.ts'

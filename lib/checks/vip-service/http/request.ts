@@ -1,4 +1,5 @@
-import { parseState, type State } from '@lvs/plugin'
+import type { State } from '@lvs/plugin'
+import { parseState } from '@lvs/plugin/runner'
 import { formatEndpoint } from '#core/endpoint.ts'
 import type { HttpGiven } from './options.ts'
 

@@ -1,5 +1,5 @@
-import { group, type Phrase, say, state, statementsOf, worstFirst } from '@lvs/plugin'
-import { count, joinWords, plural, quoteWord } from '@lvs/plugin/text'
+import { group, state, statementsOf, worstFirst } from '@lvs/plugin'
+import { count, joinWords, type Phrase, plural, quoteWord, say } from '@lvs/plugin/text'
 import { type Action, elsewhere, fix, look } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
 import { parseEndpoint } from '#core/endpoint.ts'

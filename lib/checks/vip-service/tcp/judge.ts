@@ -1,5 +1,4 @@
-import { say } from '@lvs/plugin'
-import { quote } from '@lvs/plugin/text'
+import { quote, say } from '@lvs/plugin/text'
 import { fix, look } from '#core/action.ts'
 import type { About } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'

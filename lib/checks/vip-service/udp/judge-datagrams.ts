@@ -1,7 +1,7 @@
 /** What --udp and --dns have in common. */
 
-import { type Phrase, say, statementsOf } from '@lvs/plugin'
-import { joinWords, plural, quoteWord } from '@lvs/plugin/text'
+import { statementsOf } from '@lvs/plugin'
+import { joinWords, type Phrase, plural, quoteWord, say } from '@lvs/plugin/text'
 import { type Action, elsewhere, fix, look } from '#core/action.ts'
 import { formatEndpoint, parseEndpoint } from '#core/endpoint.ts'
 import { hostAt, listPhrases } from '#core/phrase.ts'

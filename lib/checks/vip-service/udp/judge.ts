@@ -1,5 +1,5 @@
-import { describeRange, judgeMetric, type Range, say } from '@lvs/plugin'
-import { count, quote, shorten } from '@lvs/plugin/text'
+import { judgeMetric, type Range } from '@lvs/plugin'
+import { count, describeRange, quote, say, shorten } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import { decodeBytes } from '#core/bytes.ts'
 import type { About } from '#core/finding.ts'

@@ -11,8 +11,8 @@ import {
   untilReboot,
 } from '@lvs/checks/core'
 import { raiseFileLimit, setSysctls } from '@lvs/checks/shared'
-import { say, state } from '@lvs/plugin'
-import { count, formatCount, quoteWord, shorten } from '@lvs/plugin/text'
+import { state } from '@lvs/plugin'
+import { count, formatCount, quoteWord, say, shorten } from '@lvs/plugin/text'
 import { describeWindow } from '#balancers/traffic/words.ts'
 import { report } from '#rules/cluster.ts'
 import type { Finding } from '#rules/findings.ts'

@@ -1,7 +1,7 @@
 /** The checks of a host read most of its settings. The agent keeps that, so that it reads nothing twice. */
 
 import type { CommandOutcome, FirewallReading, Outcome, Probes } from '@lvs/checks/probe'
-import { storeGap } from '@lvs/plugin'
+import { storeGap } from '@lvs/plugin/runner'
 
 const reused: RegExp = /(?:^|\/)(ip -j -d address show|ss -Hlntu|tc qdisc show|ipvsadm -L --timeout)$/
 

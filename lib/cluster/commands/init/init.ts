@@ -2,7 +2,7 @@ import { basename, dirname, join } from 'node:path'
 import { fix } from '@lvs/checks/core'
 import type { Probes } from '@lvs/checks/probe'
 import { parseCommand } from '@lvs/checks/runtime'
-import { type Deadline, exitCodes, type Signal, spellAction } from '@lvs/plugin'
+import { type Deadline, exitCodes, type Signal } from '@lvs/plugin'
 import {
   asksFor,
   commonOptions,
@@ -11,7 +11,7 @@ import {
   renderLine,
   startDeadline,
 } from '@lvs/plugin/runner'
-import { clean, quote, quoteWord } from '@lvs/plugin/text'
+import { clean, quote, quoteWord, spellAction } from '@lvs/plugin/text'
 import type { Context, Loaders } from '#agent/run-check.ts'
 import { findCluster } from '#look/find-cluster.ts'
 import type { Surveying } from '#look/survey.ts'

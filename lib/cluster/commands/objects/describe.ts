@@ -1,6 +1,6 @@
 import { fix, look } from '@lvs/checks/core'
-import { type Deadline, group, say, spellAction, state } from '@lvs/plugin'
-import { count, plural } from '@lvs/plugin/text'
+import { type Deadline, group, state } from '@lvs/plugin'
+import { count, plural, say, spellAction } from '@lvs/plugin/text'
 import type { Finding } from '#rules/findings.ts'
 import type { Plan, PlanHost } from '#site/plan/plan.ts'
 import type { Publication, PublishReport, PublishSettings } from './publish/publication.ts'

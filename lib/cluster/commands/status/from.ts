@@ -2,9 +2,8 @@
 
 import { formatTime } from '@lvs/checks/core'
 import { type Probes, readTextFile } from '@lvs/checks/probe'
-import { spellHint } from '@lvs/plugin'
 import type { Result } from '@lvs/plugin/runner'
-import { advise, quote } from '@lvs/plugin/text'
+import { advise, quote, spellHint } from '@lvs/plugin/text'
 import { findPlannedHosts } from '#look/planned-hosts.ts'
 import { formatSpan } from '#site/options/moment.ts'
 import type { ClusterOptions, StatusOptions } from '#site/options/options.ts'

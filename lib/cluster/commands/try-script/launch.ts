@@ -5,8 +5,8 @@ import { accountOf, findStartedPath, lacksInterpreter, lintFiles } from '@lvs/ch
 import { changesOf, type Model, type Script } from '@lvs/checks/parsers'
 import { failure, type Outcome, type Probes, success } from '@lvs/checks/probe'
 import { type HostDiagnostic, hostRules, type Rule } from '@lvs/checks/rules'
-import { type Deadline, spell } from '@lvs/plugin'
-import { quote, quoteWord } from '@lvs/plugin/text'
+import type { Deadline } from '@lvs/plugin'
+import { quote, quoteWord, spell } from '@lvs/plugin/text'
 import type { Inherited } from './surroundings.ts'
 
 export interface User {

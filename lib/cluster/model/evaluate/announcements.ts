@@ -13,8 +13,7 @@ import {
   unique,
 } from '@lvs/checks/core'
 import { fitToDirectors } from '@lvs/checks/shared'
-import { say } from '@lvs/plugin'
-import { joinWords, quoteWord } from '@lvs/plugin/text'
+import { joinWords, quoteWord, say } from '@lvs/plugin/text'
 import { report } from '#rules/cluster.ts'
 import type { Finding } from '#rules/findings.ts'
 import type { Snapshot, VipNeighbour } from '#wire/look.ts'

@@ -2,7 +2,7 @@
 
 import { fix, thisHost } from '@lvs/checks/core'
 import { reportService as report } from '@lvs/checks/helpers'
-import { say } from '@lvs/plugin'
+import { say } from '@lvs/plugin/text'
 import type { Finding, RuleId } from '#rules/findings.ts'
 import { findRule } from '#rules/rule-index.ts'
 import type { Facts } from '../facts.ts'

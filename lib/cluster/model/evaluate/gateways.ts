@@ -2,8 +2,7 @@
 
 import { daemon, elsewhere, fix, groupAlike, look, thisHost, unique } from '@lvs/checks/core'
 import { fitToDirectors } from '@lvs/checks/shared'
-import { say } from '@lvs/plugin'
-import { joinWords } from '@lvs/plugin/text'
+import { joinWords, say } from '@lvs/plugin/text'
 import { report } from '#rules/cluster.ts'
 import { toProblem } from '../normalize/findings.ts'
 import type { Parts } from '../parts.ts'

@@ -1,8 +1,7 @@
 /** The problems of VIPs that follow the leader of a database. */
 
 import { type About, type Action, elsewhere, fix, look, placeholder, unique } from '@lvs/checks/core'
-import { type Phrase, say } from '@lvs/plugin'
-import { joinWords } from '@lvs/plugin/text'
+import { joinWords, type Phrase, say } from '@lvs/plugin/text'
 import { report } from '#rules/cluster.ts'
 import { toProblem } from '../normalize/findings.ts'
 import type { LeaderCandidate, Leadership, Parts } from '../parts.ts'

@@ -1,7 +1,7 @@
 /** Without its source, a fault looks like health. So the cluster reports a source that it has had, and has lost. */
 
 import { elsewhere, fix, groupAlike, thisHost } from '@lvs/checks/core'
-import { say } from '@lvs/plugin'
+import { say } from '@lvs/plugin/text'
 import { report } from '#rules/cluster.ts'
 import { writeCommandLine } from '#site/options/command-line.ts'
 import type { Facts } from '../facts.ts'

@@ -1,7 +1,6 @@
 import { addressesOf, daemon, elsewhere, fix, look, thisHost } from '@lvs/checks/core'
 import { fitToDirectors } from '@lvs/checks/shared'
-import { type Phrase, say } from '@lvs/plugin'
-import { joinWords } from '@lvs/plugin/text'
+import { joinWords, type Phrase, say } from '@lvs/plugin/text'
 import { report } from '#rules/cluster.ts'
 import { findLinks, hasTrait } from '#rules/rule-index.ts'
 import type { Report, SentProblem, View } from '#wire/answer.ts'

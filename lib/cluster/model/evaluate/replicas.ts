@@ -14,8 +14,8 @@ import {
   unique,
 } from '@lvs/checks/core'
 import { adviseGrant, adviseOnReplication } from '@lvs/checks/helpers'
-import { type Gap, say } from '@lvs/plugin'
-import { joinWords } from '@lvs/plugin/text'
+import type { Gap } from '@lvs/plugin'
+import { joinWords, say } from '@lvs/plugin/text'
 import { clusterRules } from '#rules/cluster.ts'
 import type { Replica } from '#wire/replication.ts'
 import type { Parts, Service } from '../parts.ts'

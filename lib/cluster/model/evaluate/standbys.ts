@@ -2,7 +2,7 @@
 
 import { spellLog } from '@lvs/checks/balancers'
 import { elsewhere, fix, look, thisHost } from '@lvs/checks/core'
-import { say } from '@lvs/plugin'
+import { say } from '@lvs/plugin/text'
 import { clusterRules } from '#rules/cluster.ts'
 import type { Facts } from '../facts.ts'
 import { findProgram } from '../hosts.ts'

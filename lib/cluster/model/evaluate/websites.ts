@@ -15,8 +15,7 @@ import {
   thisHost,
   unique,
 } from '@lvs/checks/core'
-import { say } from '@lvs/plugin'
-import { joinWords, withVerb } from '@lvs/plugin/text'
+import { joinWords, say, withVerb } from '@lvs/plugin/text'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { Snapshot } from '#wire/look.ts'
 import {

@@ -1,7 +1,6 @@
 import { listServing } from '@lvs/checks/balancers'
 import { namesOf, unique } from '@lvs/checks/core'
-import { say } from '@lvs/plugin'
-import { joinWords, withVerb } from '@lvs/plugin/text'
+import { joinWords, say, withVerb } from '@lvs/plugin/text'
 import { hasTrait } from '#rules/rule-index.ts'
 import { findProgram } from '../hosts.ts'
 import type { Parts, Service } from '../parts.ts'

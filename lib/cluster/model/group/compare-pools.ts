@@ -2,8 +2,7 @@
 
 import { isUsable, type Server } from '@lvs/checks/balancers'
 import { type Action, isOfLoopback, look, namesOf, parseEndpoint } from '@lvs/checks/core'
-import { say } from '@lvs/plugin'
-import { joinWords, plural, quoteWord, withVerb } from '@lvs/plugin/text'
+import { joinWords, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import type { Director, Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 

@@ -2,8 +2,7 @@
 
 import { findBalancer, listPoolNames, type OwnProgram } from '@lvs/checks/balancers'
 import { elsewhere, fix } from '@lvs/checks/core'
-import { say } from '@lvs/plugin'
-import { joinWords } from '@lvs/plugin/text'
+import { joinWords, say } from '@lvs/plugin/text'
 import { findProgram } from '../hosts.ts'
 import type { Parts, Service } from '../parts.ts'
 import type { Problem } from '../problem.ts'

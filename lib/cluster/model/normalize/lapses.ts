@@ -1,7 +1,6 @@
 /** An error of the monitoring takes the place of the result that it has prevented. Snapshots before 0.12.0 contain these results. */
 import { type Action, elsewhere, fix, orElse, parseEndpoint, thisHost } from '@lvs/checks/core'
-import { say } from '@lvs/plugin'
-import { count, joinWords, quoteWord, withVerb } from '@lvs/plugin/text'
+import { count, joinWords, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import { toOwnReport } from '#agent/summarize.ts'
 import { report } from '#rules/cluster.ts'
 import type { Finding } from '#rules/findings.ts'

@@ -2,8 +2,7 @@
 
 import { type Action, elsewhere, fix, look, shortenKey } from '@lvs/checks/core'
 import { describeRisk, nextStart, withoutForecast } from '@lvs/checks/helpers'
-import { type Phrase, say } from '@lvs/plugin'
-import { formatCount, joinWords, plural } from '@lvs/plugin/text'
+import { formatCount, joinWords, type Phrase, plural, say } from '@lvs/plugin/text'
 import type { Entry } from '../evidence/evidence.ts'
 import type { Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'

@@ -1,6 +1,5 @@
 import { elsewhere, fix, look, rulesFiles } from '@lvs/checks/core'
-import { spell } from '@lvs/plugin'
-import { joinWords, quoteWord } from '@lvs/plugin/text'
+import { joinWords, quoteWord, spell } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern, Problem } from '#model/problem.ts'
 import { findRule } from '#rules/rule-index.ts'

@@ -1,8 +1,8 @@
 /** What a prediction of a reload has not seen, or cannot see. */
 
 import { fix, orElse } from '@lvs/checks/core'
-import { type Gap, spell } from '@lvs/plugin'
-import { joinWords } from '@lvs/plugin/text'
+import type { Gap } from '@lvs/plugin'
+import { joinWords, spell } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { hasTrait } from '#rules/rule-index.ts'

@@ -2,8 +2,8 @@
 
 import { fix, orderBy } from '@lvs/checks/core'
 import type { DescribedRealServer, Page } from '@lvs/checks/parsers'
-import { type Gap, spell } from '@lvs/plugin'
-import { joinWords } from '@lvs/plugin/text'
+import type { Gap } from '@lvs/plugin'
+import { joinWords, spell } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import { type KnownChecker, makeEdition } from '#parsers/keepalived/without-secrets.ts'
 import { makeGap } from '../words.ts'

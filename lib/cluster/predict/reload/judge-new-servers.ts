@@ -1,8 +1,8 @@
 /** What the state of its new servers means for the clients of a director. */
 
 import { type Action, elsewhere, fix, groupAlike, joinCommands, look, unique } from '@lvs/checks/core'
-import { type Gap, spell } from '@lvs/plugin'
-import { joinWords, withVerb } from '@lvs/plugin/text'
+import type { Gap } from '@lvs/plugin'
+import { joinWords, spell, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { isServing } from '#simulation/ipvs/pool.ts'

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path'
 import { fix, type Hint, look } from '@lvs/checks/core'
-import { spellAction } from '@lvs/plugin'
+import { spellAction } from '@lvs/plugin/text'
 import {
   type Document,
   type ErrorCode,

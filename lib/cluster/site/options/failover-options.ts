@@ -1,4 +1,5 @@
-import { type Given, type Idle, idleOnMetrics } from '@lvs/plugin'
+import type { Given, Idle } from '@lvs/plugin'
+import { idleOnMetrics } from '@lvs/plugin/runner'
 import { directorsOptions, validateSshOptions } from './directors-options.ts'
 import { clusterOptions, namesCluster, transportIdle } from './options.ts'
 

@@ -2,12 +2,10 @@ import { leaderScriptOption } from '@lvs/checks/options'
 import {
   choice,
   duration,
-  families,
   file,
   flag,
   type Given,
   type Idle,
-  idleOnMetrics,
   integer,
   type Kind,
   many,
@@ -17,7 +15,7 @@ import {
   type Values,
   withDefault,
 } from '@lvs/plugin'
-import { commonOptions } from '@lvs/plugin/runner'
+import { commonOptions, families, idleOnMetrics } from '@lvs/plugin/runner'
 import { handoverLine } from '#wire/handover.ts'
 import { alarmCount, previousResults } from '#wire/memory.ts'
 import {

@@ -1,5 +1,6 @@
 import { describeAge } from '@lvs/checks/core'
-import { type Kind, parseState, type State, single } from '@lvs/plugin'
+import { type Kind, type State, single } from '@lvs/plugin'
+import { parseState } from '@lvs/plugin/runner'
 
 /** How a service uses the look that the services of its cluster share. */
 export interface Sharing {

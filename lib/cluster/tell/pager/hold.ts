@@ -1,6 +1,7 @@
 /** Results that must not change the state. A monitoring host that sees nothing reports that once, through the service Clients. */
 import { type Action, look } from '@lvs/checks/core'
-import { spell, state } from '@lvs/plugin'
+import { state } from '@lvs/plugin'
+import { spell } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Finding } from '#rules/findings.ts'
 import type { ClusterOptions } from '#site/options/options.ts'

@@ -1,6 +1,5 @@
 import type { Action } from '@lvs/checks/core'
-import { spellAction } from '@lvs/plugin'
-import { isContinuation, numberCommands } from '@lvs/plugin/runner'
+import { isContinuation, numberCommands, spellAction } from '@lvs/plugin/text'
 import { fitLines, type Line, listTexts, makeLines } from '../words/budget.ts'
 import { beginSentence } from '../words/first-line.ts'
 import { listStepLines, type NextStep } from '../words/steps.ts'

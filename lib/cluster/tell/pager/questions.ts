@@ -1,6 +1,5 @@
 import { type NonEmpty, unique } from '@lvs/checks/core'
-import { mentionGaps } from '@lvs/plugin'
-import { joinWords } from '@lvs/plugin/text'
+import { joinWords, mentionGaps } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault, Harm, Target } from '#model/fault.ts'
 import { isDoubt } from '#model/group/harms.ts'

@@ -1,7 +1,7 @@
 /** A mail and `status` have room for only a few lines. This file decides which. `-v` and JSON have them all. */
 
 import { groupAlike, unique } from '@lvs/checks/core'
-import { isAside, splitSentences } from '@lvs/plugin/runner'
+import { isAside, splitSentences } from '@lvs/plugin/text'
 
 /**
  * The kinds of lines, the most important first. Each entry admits one more line of its kind, so that three changes cannot

@@ -1,6 +1,5 @@
 import { groupAlike, type NonEmpty, unique } from '@lvs/checks/core'
-import { splitSentences } from '@lvs/plugin/runner'
-import { joinWords, plural, shorten, withVerb } from '@lvs/plugin/text'
+import { joinWords, plural, shorten, splitSentences, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import { describeProblem, nameService } from '#model/names.ts'
 import { hostsOf, type Problem } from '#model/problem.ts'

@@ -1,8 +1,14 @@
 /** The first line of each alarm: who is affected, then the cause and its host. */
 
 import type { NonEmpty } from '@lvs/checks/core'
-import { type Folded, fold, longestFirstLine, separateBrackets, splitSentences } from '@lvs/plugin/runner'
-import { upperFirst } from '@lvs/plugin/text'
+import {
+  type Folded,
+  fold,
+  longestFirstLine,
+  separateBrackets,
+  splitSentences,
+  upperFirst,
+} from '@lvs/plugin/text'
 
 /** The characters that remain after the longest beginning of a line. */
 export const usualRoom: number = longestFirstLine - 'LVS CLUSTER CRITICAL - '.length

@@ -1,7 +1,6 @@
 import { isUsable } from '@lvs/checks/balancers'
 import { namesOf, unique } from '@lvs/checks/core'
-import { spell } from '@lvs/plugin'
-import { count, joinWords, plural, withVerb } from '@lvs/plugin/text'
+import { count, joinWords, plural, spell, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Service } from '#model/parts.ts'
 import { listHolders } from '#model/vips.ts'

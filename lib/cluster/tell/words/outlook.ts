@@ -1,8 +1,8 @@
 /** Sentences about the next failover of a cluster at rest. */
 
 import { type Action, elsewhere, look } from '@lvs/checks/core'
-import { type Gap, spellHint } from '@lvs/plugin'
-import { count } from '@lvs/plugin/text'
+import type { Gap } from '@lvs/plugin'
+import { count, spellHint } from '@lvs/plugin/text'
 import type { RestingOutlook } from '#diagnose/at-rest.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Weakness } from '#predict/outlook/outlook.ts'

@@ -14,8 +14,7 @@ import {
   unique,
 } from '@lvs/checks/core'
 import { fitToDirectors, showSnat } from '@lvs/checks/shared'
-import { spellHint } from '@lvs/plugin'
-import { joinWords, quoteWord, upperFirst } from '@lvs/plugin/text'
+import { joinWords, quoteWord, spellHint, upperFirst } from '@lvs/plugin/text'
 import type { CutOff } from '#diagnose/details.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'

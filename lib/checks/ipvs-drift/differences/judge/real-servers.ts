@@ -1,5 +1,5 @@
-import { formatNumber, judgeMetric, measure, type Phrase, say, worst } from '@lvs/plugin'
-import { count, listSome } from '@lvs/plugin/text'
+import { judgeMetric, measure, worst } from '@lvs/plugin'
+import { count, formatNumber, listSome, type Phrase, say } from '@lvs/plugin/text'
 import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
 import type { Finding } from '#findings.ts'
 import { countUp, type ServerInService, type ServerPair, type ServiceDrift } from '../../compare/compare.ts'

@@ -1,5 +1,4 @@
-import { say } from '@lvs/plugin'
-import { count, joinWords, listSome, withVerb } from '@lvs/plugin/text'
+import { count, joinWords, listSome, say, withVerb } from '@lvs/plugin/text'
 import { daemon, fix, look, runAfter } from '#core/action.ts'
 import { addressesOf, fullLength } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'

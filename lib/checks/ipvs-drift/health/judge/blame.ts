@@ -1,5 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
-import { joinWords, plural } from '@lvs/plugin/text'
+import { joinWords, type Phrase, plural, say } from '@lvs/plugin/text'
 import { type Action, fix } from '#core/action.ts'
 import { listPhrases } from '#core/phrase.ts'
 import type { Checker } from '#parsers/keepalived/model.ts'

@@ -1,5 +1,5 @@
-import { judgeMetric, say, worst } from '@lvs/plugin'
-import { count, listSome } from '@lvs/plugin/text'
+import { judgeMetric, worst } from '@lvs/plugin'
+import { count, listSome, say } from '@lvs/plugin/text'
 import { groupAlike } from '#core/group-alike.ts'
 import { hostAt, listPhrases } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'

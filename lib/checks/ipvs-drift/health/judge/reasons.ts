@@ -1,5 +1,4 @@
-import { joinPhrases, type Phrase, say } from '@lvs/plugin'
-import { count, plural } from '@lvs/plugin/text'
+import { count, joinPhrases, type Phrase, plural, say } from '@lvs/plugin/text'
 import { parseEndpoint } from '#core/endpoint.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { listPhrases, thisDirector, thisHost } from '#core/phrase.ts'

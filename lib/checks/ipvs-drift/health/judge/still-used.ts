@@ -1,4 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
+import { type Phrase, say } from '@lvs/plugin/text'
 import { daemon, fix, look, runAfter } from '#core/action.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { hostAt, listPhrases } from '#core/phrase.ts'

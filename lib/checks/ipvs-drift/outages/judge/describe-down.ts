@@ -1,4 +1,4 @@
-import { joinPhrases, type Phrase, say } from '@lvs/plugin'
+import { joinPhrases, type Phrase, say } from '@lvs/plugin/text'
 import type { ServerPair } from '../../compare/compare.ts'
 import type { FailedHosts } from '../../health/judge/failed-hosts.ts'
 import { describeCauses, failureOf, isPassing } from '../../health/judge/reasons.ts'

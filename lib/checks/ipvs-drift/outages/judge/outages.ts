@@ -1,5 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
-import { count, listSome } from '@lvs/plugin/text'
+import { count, listSome, type Phrase, say } from '@lvs/plugin/text'
 import { daemon } from '#core/action.ts'
 import { joinAbout } from '#core/finding.ts'
 import { groupAlike, type NonEmpty } from '#core/group-alike.ts'

@@ -1,5 +1,4 @@
-import { say } from '@lvs/plugin'
-import { count, listSome, plural } from '@lvs/plugin/text'
+import { count, listSome, plural, say } from '@lvs/plugin/text'
 import { daemon, elsewhere, runAfter } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'

@@ -1,6 +1,5 @@
-import { severity, spell } from '@lvs/plugin'
-import { addPlace } from '@lvs/plugin/runner'
-import { blameLookalike, count } from '@lvs/plugin/text'
+import { severity } from '@lvs/plugin'
+import { addPlace, blameLookalike, count, spell } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import { sumOf } from '#core/lists.ts'
 import { conceal } from '#parsers/keepalived/file/conceal.ts'

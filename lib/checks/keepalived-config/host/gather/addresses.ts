@@ -1,5 +1,4 @@
-import { say } from '@lvs/plugin'
-import { count, listSome } from '@lvs/plugin/text'
+import { count, listSome, say } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import { vipsOf } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'

@@ -1,5 +1,5 @@
-import { type Deadline, say } from '@lvs/plugin'
-import { quoteWord } from '@lvs/plugin/text'
+import type { Deadline } from '@lvs/plugin'
+import { quoteWord, say } from '@lvs/plugin/text'
 import { fix, look, orElse } from '#core/action.ts'
 import type { HmacKey, Model, Script } from '#parsers/keepalived/model.ts'
 import { nameOf } from '#parsers/keepalived/report.ts'

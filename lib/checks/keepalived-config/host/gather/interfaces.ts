@@ -1,5 +1,4 @@
-import { say } from '@lvs/plugin'
-import { listSome, quote } from '@lvs/plugin/text'
+import { listSome, quote, say } from '@lvs/plugin/text'
 import { type Action, fix } from '#core/action.ts'
 import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
 import { thisHost } from '#core/phrase.ts'

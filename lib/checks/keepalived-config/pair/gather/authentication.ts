@@ -1,4 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
+import { type Phrase, say } from '@lvs/plugin/text'
 import type { DescribedHmac, DescribedInstance } from '#parsers/keepalived/configuration.ts'
 import { directors } from '../directors.ts'
 import { contrast, type Difference, difference, nameOf, pairUp, useSame } from './difference.ts'

@@ -1,5 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
-import { joinWords } from '@lvs/plugin/text'
+import { joinWords, type Phrase, say } from '@lvs/plugin/text'
 import type { DescribedInstance, DescribedModel } from '#parsers/keepalived/configuration.ts'
 import type { SyncGroup } from '#parsers/keepalived/model.ts'
 import { directors, opposite, type Side } from '../directors.ts'

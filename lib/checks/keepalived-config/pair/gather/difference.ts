@@ -1,4 +1,4 @@
-import { type Phrase, say, spell } from '@lvs/plugin'
+import { type Phrase, say, spell } from '@lvs/plugin/text'
 import { elsewhere, fix } from '#core/action.ts'
 import type { Mark } from '#core/mark.ts'
 import type { Values } from '#core/values.ts'

@@ -1,4 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
+import { type Phrase, say } from '@lvs/plugin/text'
 import { groupAlike } from '#core/group-alike.ts'
 import { directors } from '../directors.ts'
 import { type Difference, difference } from './difference.ts'

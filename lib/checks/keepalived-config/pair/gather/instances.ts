@@ -1,4 +1,4 @@
-import { say } from '@lvs/plugin'
+import { say } from '@lvs/plugin/text'
 import type { Mark } from '#core/mark.ts'
 import type { DescribedInstance, DescribedVip } from '#parsers/keepalived/configuration.ts'
 import { directors } from '../directors.ts'

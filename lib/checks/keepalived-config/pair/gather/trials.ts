@@ -1,5 +1,5 @@
 /** Plays each single failure of two directors, as far as their files tell. */
-import type { Phrase } from '@lvs/plugin'
+import type { Phrase } from '@lvs/plugin/text'
 import type { DescribedModel } from '#parsers/keepalived/configuration.ts'
 import type { Event, Situation, Tracked } from '#simulation/situation.ts'
 import type { Obstacle, VipCourse } from '#simulation/vrrp/course.ts'

@@ -1,5 +1,5 @@
-import { type Phrase, say, state } from '@lvs/plugin'
-import { count, joinWords } from '@lvs/plugin/text'
+import { state } from '@lvs/plugin'
+import { count, joinWords, type Phrase, say } from '@lvs/plugin/text'
 import { type Action, daemon, fix, look, runAfter, runCommand } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'
 import { thisHost } from '#core/phrase.ts'

@@ -1,5 +1,5 @@
-import { type Metric, say } from '@lvs/plugin'
-import { clean, count, withVerb } from '@lvs/plugin/text'
+import type { Metric } from '@lvs/plugin'
+import { clean, count, say, withVerb } from '@lvs/plugin/text'
 import { elsewhere, fix, type Hint, orElse } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
 import { joinAbout } from '#core/finding.ts'

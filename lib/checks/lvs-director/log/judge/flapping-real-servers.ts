@@ -1,5 +1,4 @@
-import { type Phrase, say, spell } from '@lvs/plugin'
-import { count, plural, quoteWord } from '@lvs/plugin/text'
+import { count, type Phrase, plural, quoteWord, say, spell } from '@lvs/plugin/text'
 import { daemon, elsewhere, fix, look } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
 import { describeAge } from '#core/days.ts'

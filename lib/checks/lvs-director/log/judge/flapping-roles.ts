@@ -1,4 +1,5 @@
-import { judgeMetric, type Metric, say } from '@lvs/plugin'
+import { judgeMetric, type Metric } from '@lvs/plugin'
+import { say } from '@lvs/plugin/text'
 import { describeAge } from '#core/days.ts'
 import { joinAbout } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'

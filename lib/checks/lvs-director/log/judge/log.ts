@@ -1,5 +1,5 @@
-import { judgeMetric, type Metric, say, spell, state, worst } from '@lvs/plugin'
-import { count } from '@lvs/plugin/text'
+import { judgeMetric, type Metric, state, worst } from '@lvs/plugin'
+import { count, say, spell } from '@lvs/plugin/text'
 import { daemon, fix, look } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'
 import { joinAbout, joinAlike, type ProblemFacts } from '#core/finding.ts'

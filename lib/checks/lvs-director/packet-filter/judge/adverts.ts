@@ -1,5 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
-import { joinWords, quoteWord, withVerb } from '@lvs/plugin/text'
+import { joinWords, type Phrase, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import { type Action, fix, orElse, runCommand } from '#core/action.ts'
 import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
 import { placeholder, thisDirector } from '#core/phrase.ts'

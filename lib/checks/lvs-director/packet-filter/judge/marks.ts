@@ -1,5 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
-import { joinWords, plural, withVerb } from '@lvs/plugin/text'
+import { joinWords, type Phrase, plural, say, withVerb } from '@lvs/plugin/text'
 import { type Action, cutting, fix, joinCommands } from '#core/action.ts'
 import { familyOf, vipsOf } from '#core/address.ts'
 import { formatEndpoint } from '#core/endpoint.ts'

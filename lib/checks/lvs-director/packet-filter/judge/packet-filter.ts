@@ -1,4 +1,5 @@
-import { type Phrase, say, state } from '@lvs/plugin'
+import { state } from '@lvs/plugin'
+import { type Phrase, say } from '@lvs/plugin/text'
 import type { Action } from '#core/action.ts'
 import { type About, joinAbout } from '#core/finding.ts'
 import { placeholder, thisHost } from '#core/phrase.ts'

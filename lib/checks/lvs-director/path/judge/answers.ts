@@ -1,5 +1,4 @@
-import { say } from '@lvs/plugin'
-import { count, joinWords, quoteWord } from '@lvs/plugin/text'
+import { count, joinWords, quoteWord, say } from '@lvs/plugin/text'
 import { type Action, elsewhere, fix, look, orElse } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
 import { parseEndpoint } from '#core/endpoint.ts'

@@ -1,5 +1,4 @@
-import { say } from '@lvs/plugin'
-import { joinWords, quoteWord } from '@lvs/plugin/text'
+import { joinWords, quoteWord, say } from '@lvs/plugin/text'
 import { elsewhere, fix, joinCommands, look, runCommand } from '#core/action.ts'
 import { addressesOf, familyOf } from '#core/address.ts'
 import { thisDirector, thisHost } from '#core/phrase.ts'

@@ -1,5 +1,4 @@
-import { say } from '@lvs/plugin'
-import { joinWords, quoteWord, withVerb } from '@lvs/plugin/text'
+import { joinWords, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import { type Action, daemon, fix, runAfter, runCommand } from '#core/action.ts'
 import { placeholder } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'

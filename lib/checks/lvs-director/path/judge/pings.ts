@@ -1,5 +1,4 @@
-import { say } from '@lvs/plugin'
-import { quoteWord } from '@lvs/plugin/text'
+import { quoteWord, say } from '@lvs/plugin/text'
 import { elsewhere, look, runCommand } from '#core/action.ts'
 import { addressesOf, familyOf } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'

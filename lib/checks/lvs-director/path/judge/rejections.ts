@@ -1,5 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
-import { count, joinWords } from '@lvs/plugin/text'
+import { count, joinWords, type Phrase, say } from '@lvs/plugin/text'
 import { elsewhere, fix, orElse } from '#core/action.ts'
 import { hostAt } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'

@@ -1,5 +1,4 @@
-import { say } from '@lvs/plugin'
-import { count, joinWords, quoteWord } from '@lvs/plugin/text'
+import { count, joinWords, quoteWord, say } from '@lvs/plugin/text'
 import { fix, look, runCommand, untilReboot } from '#core/action.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'

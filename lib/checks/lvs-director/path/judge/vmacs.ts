@@ -1,5 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
-import { joinWords } from '@lvs/plugin/text'
+import { joinWords, type Phrase, say } from '@lvs/plugin/text'
 import { type Action, runCommand } from '#core/action.ts'
 import { addressesOf, familyOf } from '#core/address.ts'
 import { placeholder, thisHost } from '#core/phrase.ts'

@@ -1,5 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
-import { clean, quoteWord } from '@lvs/plugin/text'
+import { clean, type Phrase, quoteWord, say } from '@lvs/plugin/text'
 import { type Action, fix, look, runCommand } from '#core/action.ts'
 import { addressesOf, vipsOf } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'

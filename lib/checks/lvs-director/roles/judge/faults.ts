@@ -1,5 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
-import { joinWords, plural, quoteWord, withVerb } from '@lvs/plugin/text'
+import { joinWords, type Phrase, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import { type Action, daemon, joinCommands, look, runCommand } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'
 import type { Observed } from '#core/observed.ts'

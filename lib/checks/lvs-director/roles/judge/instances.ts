@@ -1,5 +1,5 @@
-import { countMetric, type Metric, say, state } from '@lvs/plugin'
-import { count, joinWords, withVerb } from '@lvs/plugin/text'
+import { countMetric, type Metric, state } from '@lvs/plugin'
+import { count, joinWords, say, withVerb } from '@lvs/plugin/text'
 import { daemon, elsewhere, fix, look } from '#core/action.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'

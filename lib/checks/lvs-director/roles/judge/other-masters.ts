@@ -1,5 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
-import { joinWords, plural, quoteWord } from '@lvs/plugin/text'
+import { joinWords, type Phrase, plural, quoteWord, say } from '@lvs/plugin/text'
 import { elsewhere, fix, look, rollOut } from '#core/action.ts'
 import { addressesOf, vipsOf } from '#core/address.ts'
 import { describeAge } from '#core/days.ts'

@@ -1,5 +1,5 @@
-import { say, spell, state } from '@lvs/plugin'
-import { joinWords, withVerb } from '@lvs/plugin/text'
+import { state } from '@lvs/plugin'
+import { joinWords, say, spell, withVerb } from '@lvs/plugin/text'
 import { fix, type Hint, look, runCommand } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
 import { describeAge } from '#core/days.ts'

@@ -1,5 +1,5 @@
-import { say, state } from '@lvs/plugin'
-import { joinWords, plural, quoteWord, withVerb } from '@lvs/plugin/text'
+import { state } from '@lvs/plugin'
+import { joinWords, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import { type Action, daemon, elsewhere, fix, look, orElse, runCommand } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
 import { thisHost } from '#core/phrase.ts'

@@ -1,5 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
-import { count, joinWords, quoteWord } from '@lvs/plugin/text'
+import { count, joinWords, type Phrase, quoteWord, say } from '@lvs/plugin/text'
 import { type Action, fix, look, runCommand, untilReboot } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
 import { thisHost } from '#core/phrase.ts'

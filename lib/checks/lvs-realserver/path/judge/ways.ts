@@ -1,5 +1,4 @@
-import { type Phrase, say, spell } from '@lvs/plugin'
-import { count, quoteWord } from '@lvs/plugin/text'
+import { count, type Phrase, quoteWord, say, spell } from '@lvs/plugin/text'
 import { type Action, cutting, elsewhere, fix, look, runCommand } from '#core/action.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { thisHost } from '#core/phrase.ts'

@@ -1,7 +1,6 @@
 /** A website whose pool has no usable server is down, whether the servers are dead, drained or without an address. */
 
-import { say } from '@lvs/plugin'
-import { joinWords, plural, withVerb } from '@lvs/plugin/text'
+import { joinWords, plural, say, withVerb } from '@lvs/plugin/text'
 import { describeDefect } from '#balancers/defect.ts'
 import {
   hasDetour,

@@ -1,7 +1,6 @@
 /** The verdicts on a tree. The check of one director and the model of the whole cluster share them. */
 
-import { say } from '@lvs/plugin'
-import { joinWords, plural, quoteWord, withVerb } from '@lvs/plugin/text'
+import { joinWords, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import type { Balancer } from '#balancers/balancer.ts'
 import { describeDefect } from '#balancers/defect.ts'
 import {

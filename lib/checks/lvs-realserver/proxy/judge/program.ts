@@ -1,5 +1,4 @@
-import { say } from '@lvs/plugin'
-import { count, formatCount, joinWords, plural, quoteWord, withVerb } from '@lvs/plugin/text'
+import { count, formatCount, joinWords, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import { findBalancer } from '#balancers/balancers.ts'
 import type { ProgramFacts } from '#balancers/program.ts'
 import { listServing, type Server } from '#balancers/tree.ts'

@@ -1,5 +1,4 @@
-import { joinPhrases, type Phrase } from '@lvs/plugin'
-import { clean, quote } from '@lvs/plugin/text'
+import { clean, joinPhrases, type Phrase, quote } from '@lvs/plugin/text'
 import { partsOf } from '#core/phrase.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import { looksLikeKeyword } from './known-words.ts'

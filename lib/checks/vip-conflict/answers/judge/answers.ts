@@ -1,5 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
-import { clean, count, plural } from '@lvs/plugin/text'
+import { clean, count, type Phrase, plural, say } from '@lvs/plugin/text'
 import { type Action, elsewhere, fix, look } from '#core/action.ts'
 import { sumOf } from '#core/lists.ts'
 import { thisHost } from '#core/phrase.ts'

@@ -1,5 +1,4 @@
-import { type Phrase, say } from '@lvs/plugin'
-import { clean, plural, quoteWord } from '@lvs/plugin/text'
+import { clean, type Phrase, plural, quoteWord, say } from '@lvs/plugin/text'
 import { elsewhere, fix, look, orElse } from '#core/action.ts'
 import { placeholder, thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'

@@ -1,5 +1,5 @@
-import { describeRange, judgeMetric, type Metric, say } from '@lvs/plugin'
-import { quote } from '@lvs/plugin/text'
+import { judgeMetric, type Metric } from '@lvs/plugin'
+import { describeRange, quote, say } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import { describeDays } from '#core/days.ts'
 import type { Expiry, TlsFacts } from '#probe/net/connection-facts.ts'

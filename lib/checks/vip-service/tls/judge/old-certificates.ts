@@ -1,5 +1,5 @@
-import { joinPhrases, type Phrase, say, severity, state, worst } from '@lvs/plugin'
-import { joinWords, plural } from '@lvs/plugin/text'
+import { severity, state, worst } from '@lvs/plugin'
+import { joinPhrases, joinWords, type Phrase, plural, say } from '@lvs/plugin/text'
 import { elsewhere, fix, look } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
 import { type About, type ProblemFacts, withoutMetrics } from '#core/finding.ts'

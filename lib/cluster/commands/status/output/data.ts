@@ -1,6 +1,7 @@
 import { version } from '@lvs/checks/runtime'
-import { exitCodes, spell, spellHint } from '@lvs/plugin'
+import { exitCodes } from '@lvs/plugin'
 import { renderFacts, renderPrometheus } from '@lvs/plugin/runner'
+import { spell, spellHint } from '@lvs/plugin/text'
 import type { StayReason } from '#diagnose/stay/reason.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Entry } from '#model/evidence/evidence.ts'

@@ -1,5 +1,5 @@
-import { cleanStep, isContinuation, longestFirstLine, paint, separateBrackets } from '@lvs/plugin/runner'
-import { clean, count } from '@lvs/plugin/text'
+import { paint } from '@lvs/plugin/runner'
+import { clean, cleanStep, count, isContinuation, longestFirstLine, separateBrackets } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import { describeProblem } from '#model/names.ts'

@@ -1,7 +1,7 @@
 import { type Action, groupAlike, orderBy } from '@lvs/checks/core'
-import { type Gap, type State, severity, spellAction, spellHint } from '@lvs/plugin'
-import { cleanCommand, cleanStep, paint } from '@lvs/plugin/runner'
-import { clean, count } from '@lvs/plugin/text'
+import { type Gap, type State, severity } from '@lvs/plugin'
+import { paint } from '@lvs/plugin/runner'
+import { clean, cleanCommand, cleanStep, count, spellAction, spellHint } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import {
