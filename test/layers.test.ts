@@ -78,7 +78,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
     'exports',
   ],
   cluster: [
-    ...['parsers', 'simulation', 'probe', 'balancers'],
+    ...['core', 'parsers', 'simulation', 'probe', 'balancers'],
     ...['rules', 'wire', 'site', 'agent', 'look', 'model', 'predict', 'diagnose', 'tell', 'relay'],
     // The other files at the top run the steps in order.
     '*.ts',

@@ -1,7 +1,6 @@
 /** Collects the evidence about the servers that new files add: from their agents, or else from the look. */
 
 import { parseAddress } from '@lvs/checks/core'
-import { runInTurns } from '@lvs/checks/probe'
 import type { Asking } from './look/agents.ts'
 import { askNewServer } from './look/new-server.ts'
 import { nameTransport } from './look/transport.ts'
@@ -10,6 +9,7 @@ import { listNewServers, listUsedServers, type NewServer } from './predict/reloa
 import { listHeld, type Pending } from './predict/reload/pending.ts'
 import { type CheckResult, type Evidence, findReadiness, type Readiness } from './predict/reload/readiness.ts'
 import { listServerCalls } from './predict/reload/server-calls.ts'
+import { runInTurns } from './probe/concurrency.ts'
 import { type Director, listVirtualServices } from './site/file/directors.ts'
 import { emptySite, type Site } from './site/file/site.ts'
 import { listStates } from './site/file/site-options.ts'

@@ -2,13 +2,14 @@
 
 import { basename } from 'node:path'
 import { crc32 } from 'node:zlib'
-import { failure, listKeys, noteGap, openStored, type Probes } from '@lvs/checks/probe'
+import { failure, noteGap, openStored, type Probes } from '@lvs/checks/probe'
 import { worst } from '@lvs/plugin'
 import { storeGap } from '@lvs/plugin/runner'
 import { isAftermath } from './diagnose/aftermath.ts'
 import { nameInCache } from './look/last-known.ts'
 import { makeCluster } from './model/cluster.ts'
 import { hostsOf } from './model/problem.ts'
+import { clusterFiles, listKeys } from './probe/stored-files.ts'
 import type { DirectorsOptions } from './site/options/directors-options.ts'
 import {
   type Heading,
@@ -51,7 +52,7 @@ export async function recordLook(
   try {
     if (look.isOnlyConfiguration) return
     const [key, time] = [nameHistory(options), Math.floor(look.ended)]
-    const periods = listPeriods(await listKeys('history', `${key}.${recorder}.`, probes))
+    const periods = listPeriods(await listKeys(clusterFiles.history, `${key}.${recorder}.`, probes))
     const last = periods.at(-1)
     const number = (last?.number ?? 0) + 1
     const own = { key, recorder, number, start: time, interval: Math.ceil(interval), ...summarize(look) }
@@ -64,9 +65,10 @@ export async function recordLook(
     const file = { name: nameLook(continues ? last : own, time), bytes: Buffer.byteLength(content) }
     // No later run would remove a file whose name it cannot read.
     if (listPeriods([file]).length === 0) throw new RangeError(`${file.name} is not a valid name`)
-    if (!(await openStored('history', file.name, probes).save(content))) return
+    if (!(await openStored(clusterFiles.history, file.name, probes).save(content))) return
     const files = [...periods.flatMap(({ looks }) => looks), file]
-    for (const name of listNeedless(listPeriods(files))) await openStored('history', name, probes).remove()
+    for (const name of listNeedless(listPeriods(files)))
+      await openStored(clusterFiles.history, name, probes).remove()
   } catch (error) {
     noteGap(storeGap, failure('malformed', `the history lacks this run: ${error}`), probes)
   }

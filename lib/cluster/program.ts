@@ -1,6 +1,7 @@
 import { basename } from 'node:path'
-import { type Check, ownProcess, parts, unknownCheck, world } from '@lvs/checks/runtime'
+import { type Check, ownProcess, parts, world } from '@lvs/checks/runtime'
 import { mayColour, type Result } from '@lvs/plugin/runner'
+import { unknownCheck } from './core/command.ts'
 import { registry, runCheck } from './registry.ts'
 import { siteFolder } from './site/file/site-folder.ts'
 

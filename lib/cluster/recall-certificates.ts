@@ -1,6 +1,7 @@
 import type { Probes } from '@lvs/checks/probe'
 import { openOfCluster } from './look/last-known.ts'
 import { listCertificates } from './model/certificates.ts'
+import { clusterFiles } from './probe/stored-files.ts'
 import type { ClusterOptions } from './site/options/options.ts'
 import { type Certificate, certificateSchema } from './wire/certificate.ts'
 import type { Snapshot } from './wire/look.ts'
@@ -12,7 +13,7 @@ export async function recallCertificates(
   probes: Probes,
 ): Promise<Snapshot> {
   const file = openOfCluster<readonly Certificate[]>(
-    'certificates',
+    clusterFiles.certificates,
     [options, options.config, options.cluster],
     probes,
     certificateSchema.array(),

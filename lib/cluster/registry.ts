@@ -1,6 +1,7 @@
-import { type Check, parts, type Surroundings, unknownCheck, world } from '@lvs/checks/runtime'
+import { type Check, parts, type Surroundings, world } from '@lvs/checks/runtime'
 import type { Signal } from '@lvs/plugin'
 import { type Result, run } from '@lvs/plugin/runner'
+import { unknownCheck } from './core/command.ts'
 
 /** All checks by name, loaded on demand. */
 export const registry: Readonly<Record<string, () => Promise<Check>>> = {

@@ -1,10 +1,11 @@
 /** Compares each host with its last look, and keeps a journal of the changes. root and the monitoring system share it. */
 
-import { limits } from '@lvs/checks/core'
-import { openStored, type Probes, storedFiles } from '@lvs/checks/probe'
+import { openStored, type Probes } from '@lvs/checks/probe'
+import { clusterLimits } from './core/limits.ts'
 import { type ClusterKey, makeKey } from './look/last-known.ts'
 import { type Cluster, keepCluster } from './model/cluster.ts'
 import { listStops } from './model/settings/stops.ts'
+import { clusterFiles } from './probe/stored-files.ts'
 import { readStored } from './wire/fields.ts'
 import type { Snapshot } from './wire/look.ts'
 import { updateName } from './wire/settings/names.ts'
@@ -29,8 +30,8 @@ export async function rememberSettings(
   const hosts: HostPast[] = []
   for (const [host, { addresses }] of named) {
     const file = openStored<HostPast>(
-      'settings',
-      makeKey('settings', key, host, addresses[0]),
+      clusterFiles.settings,
+      makeKey(clusterFiles.settings, key, host, addresses[0]),
       probes,
       hostPastSchema,
     )
@@ -90,7 +91,7 @@ function continuePast(host: string, known: HostPast | undefined, cluster: Cluste
       loaded: loaded > from - 1_000 && loaded <= until ? Math.round(loaded) : undefined,
     }
   })
-  const oldest: number = until - storedFiles.settings.lifetime
+  const oldest: number = until - clusterFiles.settings.lifetime
   // A stopped program, or a user with fewer rights, must not make us forget a section.
   const unseen: Section[] = old.filter(
     ({ name, seen = 0 }) =>
@@ -109,7 +110,7 @@ function continuePast(host: string, known: HostPast | undefined, cluster: Cluste
   if (changes.length === 0) return { host, since, later, journal: known?.journal, sections }
   const earlier = readEarlier()
   const all: Change[] = [...(earlier ?? []), ...changes]
-  const most: number = findDirector(host) ? limits.changesOfDirector : limits.changesOfServer
+  const most: number = findDirector(host) ? clusterLimits.changesOfDirector : clusterLimits.changesOfServer
   const kept: Change[] = all.slice(
     Math.max(
       all.length - most,

@@ -1,6 +1,7 @@
 /** With --memory, the pager's memory is in the store, and the output only names its time. */
 
-import { listKeys, openStored, type Probes } from '@lvs/checks/probe'
+import { openStored, type Probes } from '@lvs/checks/probe'
+import { clusterFiles, listKeys } from './probe/stored-files.ts'
 import type { Finding } from './rules/findings.ts'
 import type { ClusterOptions } from './site/options/options.ts'
 import { memoryLabel, writeReceipt } from './wire/memory.ts'
@@ -20,7 +21,7 @@ function makeKey(receipt: string, options: ClusterOptions): string {
 export async function recallMemory(options: ClusterOptions, probes: Probes): Promise<string | undefined> {
   const receipt: string | undefined = options.previous?.receipt
   if (receipt === undefined) return undefined
-  return openStored('pager', makeKey(receipt, options), probes).load()
+  return openStored(clusterFiles.pager, makeKey(receipt, options), probes).load()
 }
 
 /** If the store fails, the output keeps the line. An ugly mail is better than a lost one. */
@@ -32,11 +33,13 @@ export async function storeMemory(
 ): Promise<Finding> {
   if (!options.memory || !finding.memory?.startsWith(memoryLabel)) return finding
   const receipt: string = writeReceipt(now)
-  const older = await listKeys('pager', writePrefix(options), probes)
+  const older = await listKeys(clusterFiles.pager, writePrefix(options), probes)
   // After a jump of the clock, the last file is not the newest.
   const last: string = makeKey(options.previous?.receipt ?? '', options)
   for (const { name } of older.slice(0, 1 - mostFiles))
-    if (name !== last) await openStored('pager', name, probes).remove()
-  const isSaved: boolean = await openStored('pager', makeKey(receipt, options), probes).save(finding.memory)
+    if (name !== last) await openStored(clusterFiles.pager, name, probes).remove()
+  const isSaved: boolean = await openStored(clusterFiles.pager, makeKey(receipt, options), probes).save(
+    finding.memory,
+  )
   return isSaved ? { ...finding, memory: receipt } : finding
 }

@@ -1,7 +1,7 @@
 /** `lvs-checks ssh-command` begins with this small script. It only loads that of the agent if the door does not answer the call. */
 
 import { programService } from '../../lib/checks/core/program.ts'
-import type { Unanswered } from '../../lib/checks/runtime/door/call.ts'
+import type { Unanswered } from '../../lib/checks/runtime/door/ask.ts'
 import { forwardCalls } from '../../lib/cluster/commands/ssh/stay.ts'
 import { printResult } from '../../lib/plugin/output/print.ts'
 import { Switch } from '../../lib/plugin/run/signal.ts'

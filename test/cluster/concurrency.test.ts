@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { runInTurns, waitUntilIdle } from '../../lib/checks/probe/concurrency.ts'
+import { waitUntilIdle } from '../../lib/checks/probe/pause.ts'
+import { runInTurns } from '../../lib/cluster/probe/concurrency.ts'
 import { makeManualDeadline } from '../support/deadline.ts'
 
 const never = new Promise<object>(() => undefined)

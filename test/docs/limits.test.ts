@@ -3,9 +3,10 @@ import { join } from 'node:path'
 import { runInNewContext } from 'node:vm'
 import { expect, test } from 'vitest'
 import { limits, outputLimits } from '../../lib/checks/core/limits.ts'
-import { storedFiles } from '../../lib/checks/probe/files/stored-files.ts'
 import { httpOptions } from '../../lib/checks/vip-service/http/options.ts'
 import { tcpOptions } from '../../lib/checks/vip-service/tcp/options.ts'
+import { clusterLimits } from '../../lib/cluster/core/limits.ts'
+import { clusterFiles } from '../../lib/cluster/probe/stored-files.ts'
 import { formatCount, formatSize } from '../../lib/plugin/text/numbers.ts'
 
 const read = (path: string) => readFileSync(join(import.meta.dirname, '../..', path), 'utf8')
@@ -17,7 +18,7 @@ function findNumbers(place: string): number[] {
   const [, code] =
     new RegExp(`const ${name}(?:: number)? = (\\{[^}]*\\}|.*)`).exec(read(`lib/${file}.ts`)) ?? []
   return Object.values<number>(
-    runInNewContext(`(value => typeof value === 'number' ? [value] : value)(${code})`, { storedFiles }),
+    runInNewContext(`(value => typeof value === 'number' ? [value] : value)(${code})`, { clusterFiles }),
   )
 }
 
@@ -56,13 +57,18 @@ test.each<[row: string, ...values: (string | number)[]]>([
   ['output of other programs', outputLimits.other],
   [
     'settings',
-    limits.settings,
-    limits.unpackedSettings,
-    limits.settingsOfLook,
-    limits.linksWithSysctls,
-    limits.comparedRoutes,
+    clusterLimits.settings,
+    clusterLimits.unpackedSettings,
+    clusterLimits.settingsOfLook,
+    clusterLimits.linksWithSysctls,
+    clusterLimits.comparedRoutes,
   ],
-  ['changes of settings', limits.changesOfDirector, limits.changesOfServer, limits.journalDays],
+  [
+    'changes of settings',
+    clusterLimits.changesOfDirector,
+    clusterLimits.changesOfServer,
+    clusterLimits.journalDays,
+  ],
   ['routes', limits.routes],
   [
     'other lists of the kernel',
@@ -84,7 +90,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
     'results of an agent',
     'cluster/wire/write-answer limit',
     'cluster/agent/boot/answer limit',
-    limits.unpackedAnswer,
+    clusterLimits.unpackedAnswer,
   ],
   [
     'descriptions of directors',
@@ -139,7 +145,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
   ['UDP datagrams', 'checks/probe/net/udp-exchange mostIgnored'],
   ['connections of IPVS', 'checks/probe/host/ipvs sampleSize'],
   ['lists in a description', ...pick('cluster/wire/description/most-listed mostListed', 0, 1, 2)],
-  ['the line for the next node', limits.handover],
+  ['the line for the next node', clusterLimits.handover],
   ['peers in keepalived.conf', 'cluster/look/survey mostDirectors'],
 ])('docs/reference/limits.md states the limits of %s', (title, ...values) => {
   const row = rows.findLast(each => each.startsWith(`| ${title} |`))

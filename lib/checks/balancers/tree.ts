@@ -260,13 +260,3 @@ export function splitAddress(address: string): { readonly host?: string; readonl
   const [, host = address, port] = /^\[?([^[\]]*?)\]?:(\d{1,5})$/.exec(address) ?? []
   return { host, port: port === undefined ? undefined : Number(port) }
 }
-
-/** It has had a server or a client, so somebody needs it. */
-export function showsUse({ hadServer, hadClient, servers, needs }: Pool): boolean {
-  // A database always needs a leader, but it may never have had a follower of some kind.
-  const counts = (each: Server): boolean => needs === 'leader' || each.whyUnused !== 'other role'
-  return (
-    Boolean(hadServer || hadClient) ||
-    servers.some(each => each.alive === 'yes' && !isPaused(each) && counts(each))
-  )
-}

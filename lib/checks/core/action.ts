@@ -57,7 +57,7 @@ export const daemon = {
   start: control('start'),
   stop: { ...control('stop'), cutsOff: ['the director until another one takes over'] },
   restart: { ...control('restart'), cutsOff: ['the director for a moment'] },
-  /** For a step of what-if: its verdict already shows what clients notice. */
+  /** For a step whose context already shows what clients notice. */
   planned: (verb: 'stop' | 'restart'): DaemonStep => control(verb),
   reload: control('reload'),
   status: control('status'),

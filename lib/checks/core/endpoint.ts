@@ -54,3 +54,13 @@ export function formatEndpoint(host: string, port?: number): string {
   if (port === undefined) return host
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`
 }
+
+/** The host in a URL, in a path of scp, or in an address with a prefix length or with the end of a sentence. Only for advice. */
+export function guessHost(text: string): Endpoint | undefined {
+  const [part = ''] = text
+    .trim()
+    .replace(/^\w+:\/\//, '')
+    .split(/[/,;\s]/, 1)
+  const bare: string = part.slice(part.lastIndexOf('@') + 1).replace(/[.:]$/, '')
+  return parseEndpoint(bare) ?? parseEndpoint(bare.replace(/^\[([\d.]+)\]/, '$1'))
+}

@@ -8,7 +8,7 @@ import {
 import type { StateChoice } from '@lvs/plugin/runner'
 import { type Phrase, say } from '@lvs/plugin/text'
 import { type Action, addLastingSteps, mergeHints } from './action.ts'
-import { joinObserved, type Observed } from './observed.ts'
+import type { Observed } from './observed.ts'
 import type { Impact, Rule, Rules } from './rule.ts'
 import type { ValuesFor } from './values.ts'
 
@@ -85,11 +85,6 @@ export function makeReporter<Table extends Rules>(table: Table): Reporter<Table>
       values,
     }) as FindingOf<keyof Table & string>
   }
-}
-
-/** The facts in all nodes of a tree. */
-export function observedIn({ observed = {}, children }: FindingOf): Observed {
-  return children.length === 0 ? observed : joinObserved([observed, ...children.map(observedIn)])
 }
 
 /** One cause, one statement: its effects become evidence, but it is as bad as the worst of them. */

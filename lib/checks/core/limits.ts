@@ -4,19 +4,10 @@ const MB = 1_000_000
 export const limits = {
   /** Bytes of the routes of one family. A router of the Internet has more, but few of them concern this host. */
   routes: 5 * MB,
-  /** Bytes of the results of an agent, before compression. */
-  unpackedAnswer: 2 * MB,
   /** Rules that one packet meets. Chains that lead to each other many times would take too long. */
   metRules: 100_000,
   /** Services whose packets the check follows. A short line of keepalived.conf may contain thousands of addresses. */
   followedServices: 2_000,
-  /** Of one cluster: the requests to websites, and the sightings of each kind. */
-  visits: 10_000,
-  sightings: 1_000,
-  /** Characters that a service hands over to another node of Icinga 2. */
-  handover: 16_000,
-  /** The services and the servers that a stored alarm names. */
-  partsOfAlarm: 50,
   /** The log of keepalived: the lines of one call of journalctl, which fit into its output; the calls; the bytes at the end of its files. */
   journalLines: 2_000,
   journalCalls: 10,
@@ -36,18 +27,6 @@ export const limits = {
   websites: 2_000,
   /** Of one frontend of HAProxy. A rule may have one for each backend and each alternative of its condition. */
   choices: 20_000,
-  /** The settings from one source, and their bytes. */
-  settings: 50_000,
-  unpackedSettings: 4 * MB,
-  /** Those that one look unpacks. */
-  settingsOfLook: 250_000,
-  /** Each has more than a hundred sysctls. */
-  linksWithSysctls: 16,
-  comparedRoutes: 5_000,
-  /** The journal of the changes of one host. */
-  journalDays: 30,
-  changesOfDirector: 3_000,
-  changesOfServer: 300,
 } as const
 
 /** The most bytes that a check reads of the output of a program. */

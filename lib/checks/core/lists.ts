@@ -8,10 +8,6 @@ export function uniqueBy<Item>(items: readonly Item[], keyOf: (item: Item) => un
   return [...new Map(items.map(each => [keyOf(each), each])).values()]
 }
 
-export function namesOf<Name>(items: readonly { readonly name: Name }[]): Name[] {
-  return items.map(({ name }) => name)
-}
-
 export function sumOf<Item>(items: readonly Item[], read: (item: Item) => number): number {
   return items.reduce((sum, each) => sum + read(each), 0)
 }
@@ -27,9 +23,4 @@ export function orderBy<Item>(
     }
     return 0
   }
-}
-
-/** For an optional key of a result: JSON omits undefined. */
-export function undefinedIfEmpty<List extends readonly unknown[]>(items: List): List | undefined {
-  return items.length === 0 ? undefined : items
 }

@@ -91,13 +91,3 @@ export interface DirectResult {
   readonly answers: boolean
   readonly seconds?: number
 }
-
-/** Joins the lists. Of any other fact, the first one counts. */
-export function joinObserved(all: readonly Observed[]): Observed {
-  const joined: Record<string, unknown> = {}
-  for (const [key, value] of all.flatMap(each => Object.entries(each))) {
-    const known: unknown = joined[key]
-    joined[key] = Array.isArray(known) ? known.concat(value ?? []) : (known ?? value)
-  }
-  return joined
-}

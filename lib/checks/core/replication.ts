@@ -50,7 +50,7 @@ export function isBroken({ state, seconds = 0 }: Replication): boolean {
   return state === 'stopped' || (state !== 'follows' && state !== 'unknown' && seconds >= patience[state])
 }
 
-/** These values of a finding let its mail wait. A backup pauses a replica, or holds it back with a lock. */
+/** These values of a finding show that the fault may end by itself. A backup pauses a replica, or holds it back with a lock. */
 export interface Pause {
   readonly isPaused?: true
   readonly lag?: number | undefined

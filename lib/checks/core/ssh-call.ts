@@ -4,9 +4,6 @@
  */
 export const sshVariable = 'LVS_CHECKS_SSH'
 
-/** The word before the state, if the restricted key refuses a call. */
-export const sshService = 'LVS SSH'
-
 /** The checks that the restricted key and the door run. */
 const agentChecks = [
   'check_lvs_cluster',
@@ -25,9 +22,3 @@ export function isAgentCheck(name: string): name is AgentCheck {
 
 /** Further options of a call by ssh. An older agent ignores this variable, but it would refuse them on its command line. */
 export const newerOptionsVariable = 'LVS_CHECKS_OPTIONS'
-
-/**
- * With this word after `env`, serve asks `lvs-checks ssh-command` to stay for further calls. An older agent ignores it.
- * If it stays, a zero byte and the exit code follow its output. It then reads the next command from stdin, up to a zero byte.
- */
-export const stayWord = 'LVS_CHECKS_STAY=1'

@@ -1,4 +1,4 @@
-/** The families of distributions, by their names in the site file. */
+/** The families of distributions, by the names that users write. */
 export const families = ['debian', 'redhat'] as const
 
 export type Family = (typeof families)[number]

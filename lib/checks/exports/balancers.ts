@@ -31,13 +31,7 @@ export {
   recentMs,
 } from '../balancers/proxy/proxy.ts'
 export { formatReload } from '../balancers/proxy/reload.ts'
-export {
-  type FoundProxy,
-  findProxies,
-  listEntrances,
-  listProxiedPorts,
-  readConfig,
-} from '../balancers/proxy/running.ts'
+export { type FoundProxy, findProxies, readConfig } from '../balancers/proxy/running.ts'
 export {
   limitSources,
   maxSources,
@@ -47,19 +41,12 @@ export {
 } from '../balancers/source.ts'
 export { diverge, evidence, weighLess } from '../balancers/traffic/chance.ts'
 export { followCounters, type Reading } from '../balancers/traffic/counters.ts'
-export { findHarm, findPeak, type Harm, hasReached, mayBeOwn, weighLimit } from '../balancers/traffic/harm.ts'
+export { findHarm, findPeak, type Harm, hasReached, weighLimit } from '../balancers/traffic/harm.ts'
 export { joinTraffic } from '../balancers/traffic/join.ts'
-export {
-  continueTraffic,
-  keyOfServer,
-  listByServer,
-  recallTraffic,
-  type ServerTraffic,
-} from '../balancers/traffic/memory.ts'
+export { continueTraffic, keyOfServer, recallTraffic } from '../balancers/traffic/memory.ts'
 export { hasHarm, mayAlarm, shortenPast } from '../balancers/traffic/past.ts'
 export { isRepaired } from '../balancers/traffic/repair.ts'
 export {
-  chooseTraffic,
   countIdle,
   courseSeconds,
   failureKinds,
@@ -69,17 +56,14 @@ export {
   maxPastSeconds,
   maxPastStretches,
   medianShare,
-  minSecondsForMail,
   mostStretches,
   ownRequests,
   type PastStretch,
   presentSeconds,
   type RequestFailure,
-  resentLimits,
   roundSeconds,
   type Sample as TrafficSample,
   type Stretch,
-  scaleTraffic,
   shareOf,
   slowMs,
   sumPresent,
@@ -92,7 +76,7 @@ export {
   usualLimit,
   type Visitors,
 } from '../balancers/traffic/traffic.ts'
-export { rateHarm, sumRecent, type Window } from '../balancers/traffic/windows.ts'
+export { rateHarm, selectPast, type Window } from '../balancers/traffic/windows.ts'
 export {
   type Access,
   hasDetour,
@@ -117,7 +101,6 @@ export {
   type Seen,
   type Server,
   serverStates,
-  showsUse,
   splitAddress,
   summarizeServer,
   type Tree,

@@ -21,7 +21,7 @@ export {
 export { addressesOf, familyOf, fullLength, isOfLoopback, parseAddress, vipsOf } from '../core/address.ts'
 export { decodeBytes } from '../core/bytes.ts'
 export { checksum, makeChecksum } from '../core/checksum.ts'
-export { describeAge, describeDays, formatDay, formatTime } from '../core/days.ts'
+export { describeAge, describeDays } from '../core/days.ts'
 export {
   doorFolder,
   doorRefusal,
@@ -32,19 +32,25 @@ export {
   readerStore,
   readerUser,
 } from '../core/door.ts'
-export { type Endpoint, explainLongName, formatEndpoint, parseEndpoint, parseHost } from '../core/endpoint.ts'
+export {
+  type Endpoint,
+  explainLongName,
+  formatEndpoint,
+  guessHost,
+  parseEndpoint,
+  parseHost,
+} from '../core/endpoint.ts'
 export {
   type About,
   aboutAll,
   type FindingOf,
   joinAbout,
   makeReporter,
-  observedIn,
   worstImpact,
 } from '../core/finding.ts'
 export { groupAlike, type NonEmpty } from '../core/group-alike.ts'
 export { findOutputLimit, limits, outputLimits } from '../core/limits.ts'
-export { namesOf, orderBy, sumOf, undefinedIfEmpty, unique, uniqueBy } from '../core/lists.ts'
+export { orderBy, sumOf, unique, uniqueBy } from '../core/lists.ts'
 export type { Mark } from '../core/mark.ts'
 export { missingProgramsFile } from '../core/missing-programs.ts'
 export { type Source, type SourceId, sources } from '../core/permissions.ts'
@@ -60,18 +66,8 @@ export {
   replicationStates,
 } from '../core/replication.ts'
 export { formatService, type Protocol, type Service, shortenKey } from '../core/service.ts'
-export {
-  markTime,
-  omission,
-  readMarkedTime,
-  type Setting,
-  type SettingKind,
-  settingKinds,
-  withChecksum,
-  withoutChecksum,
-  wordOfSetting,
-} from '../core/setting.ts'
-export { isAgentCheck, newerOptionsVariable, sshService, sshVariable, stayWord } from '../core/ssh-call.ts'
+export { omission, type Setting, type SettingKind, settingKinds, withChecksum } from '../core/setting.ts'
+export { isAgentCheck, newerOptionsVariable, sshVariable } from '../core/ssh-call.ts'
 export { isInSubnet, networkOf } from '../core/subnet.ts'
 export { sudoersRule, withTimeout } from '../core/sudoers-word.ts'
 export {
@@ -88,4 +84,3 @@ export {
   writeFor,
 } from '../core/systems.ts'
 export type { Tunnel } from '../core/tunnel.ts'
-export { guessHost, parseTypedHost, type TypedHost, userName } from '../core/typed-host.ts'

@@ -5,7 +5,6 @@ export {
   type DatabaseResult,
   type DirectResult,
   type FailingTracker,
-  joinObserved,
   mostChecked,
   type Observed,
   type RequestResult,

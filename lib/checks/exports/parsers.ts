@@ -26,7 +26,7 @@ export {
   type Ruleset,
   unknown as unknownCondition,
 } from '../parsers/firewall/ruleset.ts'
-export { contains, overlaps, type Span, spanOf } from '../parsers/firewall/span.ts'
+export { contains, type Span, spanOf } from '../parsers/firewall/span.ts'
 export { admit, admitMessage, admitStatus } from '../parsers/foreign/admit.ts'
 export { nameError } from '../parsers/foreign/errors.ts'
 export { admitOfKeepalived } from '../parsers/foreign/keepalived.ts'
@@ -46,14 +46,9 @@ export { defaultConfigs } from '../parsers/host/keepalived-process.ts'
 export { localRouteOf, parseLocalRoutes } from '../parsers/host/local-route.ts'
 export { findMount, type Mount, parseMounts, translatePath } from '../parsers/host/mounts.ts'
 export { isPermanent, isUnanswered, type Neighbour } from '../parsers/host/neighbour.ts'
+export { readEndpoint } from '../parsers/host/parse-sockets.ts'
 export { type Flaw, type Runner, readInterpreter } from '../parsers/host/script/script-flaw.ts'
-export {
-  type Command,
-  expandWord,
-  parseShell,
-  type Statement as ShellStatement,
-  unknown,
-} from '../parsers/host/script/shell.ts'
+export { type Command, parseShell, type Statement as ShellStatement } from '../parsers/host/script/shell.ts'
 export { expandCommand, listAssignments, parseEnvironmentFile } from '../parsers/host/service-unit.ts'
 export { isWildcard, type Socket } from '../parsers/host/socket.ts'
 export {
@@ -107,12 +102,7 @@ export type { Parsed } from '../parsers/keepalived/parse.ts'
 export type { KnownFiles, ReadConfig } from '../parsers/keepalived/read.ts'
 export { type Config, filesOf, linesOf, readFiles } from '../parsers/keepalived/read-config.ts'
 export { parserRules } from '../parsers/keepalived/rules.ts'
-export {
-  listAllServers,
-  listNeededVips,
-  listVipsWithoutVrrp,
-  servicesOf,
-} from '../parsers/keepalived/services.ts'
+export { listNeededVips, listVipsWithoutVrrp, servicesOf } from '../parsers/keepalived/services.ts'
 export { type ConfigFiles, listFiles, type Sources } from '../parsers/keepalived/sources.ts'
 export { type Statement, textOf } from '../parsers/keepalived/tree.ts'
 export { findTwinMarks } from '../parsers/keepalived/twin-marks.ts'
@@ -127,4 +117,4 @@ export { type Refusal, refusals, type TrackingLog } from '../parsers/log/trackin
 export { findTransitions } from '../parsers/log/transitions.ts'
 export { listOutbreaks } from '../parsers/log/troubles.ts'
 export { findAskedRole } from '../parsers/role.ts'
-export { describeExcess, keepDeclared, list, type TypeOf } from '../parsers/schema.ts'
+export { itemsOfLists, list, type TypeOf } from '../parsers/schema.ts'

@@ -1,6 +1,5 @@
 /** `@lvs/checks/probe` has the ways to ask a host or the network, and their outcomes. */
 
-export { runInTurns, waitUntilIdle } from '../probe/concurrency.ts'
 export { explainChangeable, findDistrust, limitSight } from '../probe/distrust.ts'
 export { explainForeignLink, followLinksOfRoot, guardClosedFiles } from '../probe/files/closed-files.ts'
 export type { Owner } from '../probe/files/copied-include.ts'
@@ -8,13 +7,11 @@ export type { Space } from '../probe/files/disk-space.ts'
 export { readFile } from '../probe/files/file.ts'
 export { Stamps, statOf } from '../probe/files/file-changes.ts'
 export { describeFile, type FileFacts } from '../probe/files/file-facts.ts'
-export { findRealPath, listParents } from '../probe/files/folder.ts'
+export { listParents } from '../probe/files/folder.ts'
 export { matches } from '../probe/files/glob.ts'
 export { nameOnHost } from '../probe/files/process-root.ts'
-export { findOwnId, type Store } from '../probe/files/store.ts'
+export { findOwnId, type ListedFile, type Store } from '../probe/files/store.ts'
 export {
-  type KindWith,
-  listKeys,
   makeReadOnly,
   nameFile,
   openStored,
@@ -22,13 +19,15 @@ export {
   StoredFile,
   type Storing,
 } from '../probe/files/stored-file.ts'
-export { type FileKind, storedFiles } from '../probe/files/stored-files.ts'
-export { collectByGrowth, collectGarbage, collectInThread } from '../probe/force-gc.ts'
+export type { Declaration } from '../probe/files/stored-files.ts'
+export { type Watched, watchConfig } from '../probe/files/watch-config.ts'
+export { collectGarbage, stopCountingGarbage } from '../probe/force-gc.ts'
 export { noteGap } from '../probe/gaps.ts'
+export { mayAdminister } from '../probe/host/capabilities.ts'
 export { readModel, readWhole } from '../probe/host/config-model.ts'
 export { findRises, type Rise } from '../probe/host/counter-memory.ts'
 export { readDevices } from '../probe/host/devices.ts'
-export { mayAdminister, readFirewall } from '../probe/host/firewall.ts'
+export { readFirewall } from '../probe/host/firewall.ts'
 export type { FirewallReading } from '../probe/host/firewall-reading.ts'
 export { askWhoAnswers } from '../probe/host/first-hop.ts'
 export { repeatCheck } from '../probe/host/health/repeat.ts'
@@ -60,13 +59,13 @@ export { type Keepalived, processOf } from '../probe/host/keepalived-process.ts'
 export { readService, startsAtBoot } from '../probe/host/keepalived-service.ts'
 export { readKernelCounters } from '../probe/host/kernel-counters.ts'
 export { askSsWithGroups } from '../probe/host/listeners.ts'
-export { readLocalAddresses, sharedRoutes } from '../probe/host/local-addresses.ts'
+export { readLocalAddresses } from '../probe/host/local-addresses.ts'
 export { readLog } from '../probe/host/log.ts'
 export { readNeighbours } from '../probe/host/neighbours.ts'
 export { isStartedByRoot, readMounts, readProcess, readUptime } from '../probe/host/processes.ts'
 export { readOutput } from '../probe/host/program-output.ts'
 export { findFlaw, scriptLimit } from '../probe/host/script-flaw.ts'
-export { countConnections, readSockets } from '../probe/host/sockets.ts'
+export { readSockets } from '../probe/host/sockets.ts'
 export { askProgram, netFolder, readKernelFile, readKernelFileStart } from '../probe/host/sources.ts'
 export { readSysctl } from '../probe/host/sysctl.ts'
 export { findUnstarted, readLastReload } from '../probe/host/systemd.ts'
@@ -90,8 +89,7 @@ export { resolve } from '../probe/net/resolve.ts'
 export type { Target } from '../probe/net/target.ts'
 export { findHabit, mayBePlainHttp } from '../probe/net/usual-ports.ts'
 export { type Failure, failure, type Outcome, success, valueIfOk } from '../probe/outcome.ts'
-export { askFairly, doubts } from '../probe/overload.ts'
-export { handleEvents, pause, waitAtMost } from '../probe/pause.ts'
+export { handleEvents, pause, waitAtMost, waitUntilIdle } from '../probe/pause.ts'
 export type { Probes } from '../probe/probes.ts'
 export {
   type CommandOutcome,

@@ -3,16 +3,23 @@
 export { parts } from '../registry.ts'
 export { endpoint } from '../runtime/address-kinds.ts'
 export { type AnyMode, type Call, type Check, defineMode, type Surroundings } from '../runtime/check.ts'
-export { askDoor, askOnce, type DoorRequest, identifyNetwork, spareSeconds } from '../runtime/door/ask.ts'
-export type { Unanswered } from '../runtime/door/call.ts'
+export {
+  askDoor,
+  askOnce,
+  type DoorRequest,
+  identifyNetwork,
+  spareSeconds,
+  type Unanswered,
+} from '../runtime/door/ask.ts'
+export { forwardCall } from '../runtime/door/forward.ts'
 export { listRiskyOptions } from '../runtime/door/options.ts'
 export { doorRules } from '../runtime/door/rules.ts'
-export { findOwnUser, hasDoor, hasSystemd, nameDoor, readAllowed } from '../runtime/door/settings.ts'
+export { hasSystemd, nameDoor, readAllowed } from '../runtime/door/settings.ts'
 export { openIniFiles } from '../runtime/ini-files.ts'
 export { main, mainOf, ownProcess, runWithBestSight } from '../runtime/main.ts'
-export { world } from '../runtime/real-probes.ts'
-export { defineCheck, reportUnknown, unknownCheck } from '../runtime/suite.ts'
+export { makePing, world } from '../runtime/real-probes.ts'
+export { defineCheck } from '../runtime/suite.ts'
 export type { Examined } from '../runtime/supervise.ts'
-export { parseCommand, synonyms } from '../runtime/synonyms.ts'
+export { synonyms } from '../runtime/synonyms.ts'
 export { describeTarget } from '../runtime/target.ts'
 export { version } from '../version.ts'

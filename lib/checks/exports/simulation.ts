@@ -1,12 +1,6 @@
 /** `@lvs/checks/simulation` has the simulation of VRRP. */
 
-export {
-  fingerprintLength,
-  type Kernel,
-  kernelSettings,
-  type Load,
-  type Sample,
-} from '../simulation/kernel.ts'
+export type { Kernel, Load, Sample } from '../simulation/kernel.ts'
 export type {
   Director,
   Event,

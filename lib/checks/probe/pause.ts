@@ -1,4 +1,4 @@
-import { type Deadline, raceDeadline } from '@lvs/plugin'
+import { type Deadline, raceDeadline, remaining } from '@lvs/plugin'
 
 /** Waits, at most until the deadline. */
 export async function pause(milliseconds: number, deadline: Deadline): Promise<void> {
@@ -21,4 +21,29 @@ export function waitAtMost<T>(milliseconds: number, promise: Promise<T>): Promis
     const timer = setTimeout(resolve, milliseconds, undefined)
     promise.then(resolve, reject).finally(() => clearTimeout(timer))
   })
+}
+
+/**
+ * Waits for some work, until this process has had nothing to do for so many milliseconds. On a busy host that takes longer, but
+ * at most a third of the remaining time. Returns whether the work has ended.
+ */
+export async function waitUntilIdle(
+  ms: number,
+  work: Promise<unknown>,
+  deadline?: Deadline,
+): Promise<boolean> {
+  const idle = () => performance.eventLoopUtilization().idle
+  const enough = idle() + ms
+  const spared = deadline === undefined ? 0 : (remaining(deadline) * 2) / 3
+  for (;;) {
+    const left = Math.min(enough - idle(), deadline === undefined ? ms : remaining(deadline) - spared)
+    if (left < 1) return false
+    if (
+      await waitAtMost(
+        left,
+        work.then(() => true),
+      )
+    )
+      return true
+  }
 }

@@ -2,8 +2,14 @@
 
 import type { Kind } from '@lvs/plugin'
 import { parseAddress } from '#core/address.ts'
-import { type Endpoint, explainLongName, formatEndpoint, parseEndpoint, parseHost } from '#core/endpoint.ts'
-import { guessHost } from '#core/typed-host.ts'
+import {
+  type Endpoint,
+  explainLongName,
+  formatEndpoint,
+  guessHost,
+  parseEndpoint,
+  parseHost,
+} from '#core/endpoint.ts'
 
 /** What to write instead of a URL, a login, a list, or an address with its prefix length. */
 export function adviseHost(text: string, parse: Kind<unknown>['parse']): string | undefined {

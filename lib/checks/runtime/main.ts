@@ -6,6 +6,7 @@ import { isAgentCheck, newerOptionsVariable, sshVariable } from '#core/ssh-call.
 import { waitForClosing } from '#probe/net/closing.ts'
 import { withGuard } from '#probe/programs/kill-children.ts'
 import type { Check, Surroundings } from './check.ts'
+import type { Unanswered } from './door/ask.ts'
 import { hasDoor } from './door/settings.ts'
 import { world } from './real-probes.ts'
 
@@ -30,13 +31,19 @@ export function mainOf(check: Check): Promise<never> {
   )
 }
 
-/** Runs a check behind the door if this user has one, and otherwise in this process. */
+/**
+ * Runs a check behind the door if this user has one, and otherwise in this process.
+ * @param unanswered from forwardCall(). The door is not asked again then
+ */
 export async function runWithBestSight(
   check: Check,
   words: readonly string[],
   signal: Signal,
   surroundings: Surroundings,
+  unanswered?: Unanswered,
 ): Promise<Result> {
+  if (unanswered)
+    return (await import('./door/call.ts')).runWithoutDoor(check, words, signal, surroundings, unanswered)
   if (!isAgentCheck(check.name) || !hasDoor()) return run(check, words, signal, surroundings)
   return (await import('./door/call.ts')).runBehindDoor(check, words, signal, surroundings)
 }

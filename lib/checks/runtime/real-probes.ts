@@ -8,12 +8,7 @@ import type { Probes } from '#probe/probes.ts'
  * one or two of them.
  */
 export const world: Probes = {
-  ping: (request, deadline) =>
-    askFairly(
-      deadline,
-      async () => (await import('#probe/net/ping.ts')).ping(request, deadline),
-      doubts.ping,
-    ),
+  ping: makePing(),
   tcp: (request, deadline) =>
     askFairly(
       deadline,
@@ -59,4 +54,14 @@ export const world: Probes = {
       ? failure('missing', `the environment variable ${name} is not set`)
       : success(value)
   },
+}
+
+/** Makes the ping probe. `command` replaces the function that starts the program. */
+export function makePing(command?: Probes['command']): Probes['ping'] {
+  return (request, deadline) =>
+    askFairly(
+      deadline,
+      async () => (await import('#probe/net/ping.ts')).ping(request, deadline, command),
+      doubts.ping,
+    )
 }

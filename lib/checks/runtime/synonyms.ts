@@ -1,6 +1,3 @@
-import type { Table } from '@lvs/plugin'
-import { type Parsed, parseOptions } from '@lvs/plugin/runner'
-
 /** Words for the same thing. In each line, the names of our options come first, the best one before the others. */
 export const synonyms: readonly string[] = [
   'hostname virtual-server vip host target server node',
@@ -28,12 +25,3 @@ export const synonyms: readonly string[] = [
   'output format json',
   'out output directory dir folder',
 ]
-
-/** Parses the options of a command. For an unknown one, it suggests the option that has this meaning. */
-export function parseCommand<T extends Table>(
-  table: T,
-  argv: readonly string[],
-  positional?: string,
-): Parsed<T> {
-  return parseOptions(table, argv, positional, synonyms)
-}

@@ -1,6 +1,6 @@
 /** What IPVS on a director knows, apart from its table. */
 export interface Kernel {
-  /** Those of `kernelSettings` that could be read. */
+  /** The values in net.ipv4.vs that could be read. */
   readonly settings: Readonly<Record<string, number>>
   /** Only services with connections. Absent if the connections are unknown. */
   readonly services?: readonly Load[]
@@ -8,31 +8,19 @@ export interface Kernel {
   readonly sample?: Sample
 }
 
-/** In net.ipv4.vs. */
-export const kernelSettings = [
-  'expire_nodest_conn',
-  'expire_quiescent_template',
-  'conn_reuse_mode',
-  'sloppy_tcp',
-  'sync_persist_mode',
-  'sync_refresh_period',
-] as const
-
 /** The connections of one virtual server. On a standby they are copies. */
 export interface Load {
   readonly key: string
   /** The established connections of each real server, in the order of its row in the table. */
   readonly open: readonly number[]
   /**
-   * Fingerprints of connections, `fingerprintLength` characters each. `idle` ones are established, and so old that a copy must
+   * Fingerprints of connections, four characters each. `idle` ones are established, and so old that a copy must
    * have arrived. `busy` ones are established, and may be new. `closed` ones have just ended.
    */
   readonly idle?: string
   readonly busy?: string
   readonly closed?: string
 }
-
-export const fingerprintLength = 4
 
 /** What the beginning of the list of connections shows. The kernel sorts it by a hash, so this is a fair sample. */
 export interface Sample {

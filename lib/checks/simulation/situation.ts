@@ -2,7 +2,7 @@ import type { Tracker } from '#parsers/keepalived/candidate.ts'
 import type { DescribedModel } from '#parsers/keepalived/configuration.ts'
 import type { Kernel } from './kernel.ts'
 
-/** A cluster at one moment: the start of each prediction, and its result. Plain JSON. */
+/** A cluster at one moment: the start of each simulation, and its result. Plain JSON. */
 export interface Situation {
   readonly directors: readonly Director[]
 }

@@ -1,13 +1,14 @@
 /** The settings and the connections of IPVS, for predictions. */
 
 import { type NoteSource, reportSource } from '@lvs/checks/balancers'
-import { formatEndpoint, formatService, undefinedIfEmpty } from '@lvs/checks/core'
+import { formatEndpoint, formatService } from '@lvs/checks/core'
 import type { DriftFacts, ExpectedFacts, LocalDirectorFacts as LocalFacts } from '@lvs/checks/facts'
 import { withoutQueued } from '@lvs/checks/helpers'
 import { type Connection, formats, parseConnections, type TableService } from '@lvs/checks/parsers'
 import {
   askCounters,
   type Failure,
+  mayAdminister,
   netFolder,
   type Outcome,
   type Probes,
@@ -15,8 +16,9 @@ import {
   readSysctl,
   valueIfOk,
 } from '@lvs/checks/probe'
-import { type Kernel, kernelSettings, type Load } from '@lvs/checks/simulation'
+import type { Kernel, Load } from '@lvs/checks/simulation'
 import { withinSeconds } from '@lvs/plugin'
+import { undefinedIfEmpty } from '#core/lists.ts'
 import { type Print, summarizeConnections } from '#parsers/ipvs/connection-sample.ts'
 import type { View } from '#wire/answer.ts'
 import { type Context, secondsLeft } from './run-check.ts'
@@ -166,7 +168,6 @@ export async function gatherCounters(
   // ipvsadm would load the module, and it only sees its own network namespace.
   if (!table.ok || !expected.ok || table.value.saved || table.value.services.length === 0) return undefined
   if (isTableElsewhere(expected.value, director) || secondsLeft(deadline) < mostSeconds) return undefined
-  const { mayAdminister } = await import('@lvs/checks/lazy/firewall')
   if (!mayUseSudo && !(await mayAdminister(probes))) return undefined
   const counters = valueIfOk(await askCounters([], probes, withinSeconds(mostSeconds, deadline)))
   if (counters === undefined) return undefined
@@ -180,3 +181,13 @@ export async function gatherCounters(
     return { key, traffic: own.traffic, connections }
   })
 }
+
+/** In net.ipv4.vs. */
+export const kernelSettings = [
+  'expire_nodest_conn',
+  'expire_quiescent_template',
+  'conn_reuse_mode',
+  'sloppy_tcp',
+  'sync_persist_mode',
+  'sync_refresh_period',
+] as const

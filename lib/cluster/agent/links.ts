@@ -1,10 +1,11 @@
 /** What decides whether the kernel removes several VIPs together. */
 
-import { familyOf, networkOf, undefinedIfEmpty } from '@lvs/checks/core'
+import { familyOf, networkOf } from '@lvs/checks/core'
 import type { LocalDirectorFacts as LocalFacts } from '@lvs/checks/facts'
 import type { Probes } from '@lvs/checks/probe'
 import { readSetting } from '@lvs/checks/shared'
 import type { Link } from '@lvs/checks/simulation'
+import { undefinedIfEmpty } from '#core/lists.ts'
 
 const most = { links: 100, addresses: 200 }
 

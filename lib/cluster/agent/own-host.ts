@@ -17,16 +17,10 @@ import type {
 } from '@lvs/checks/facts'
 import { compareFacts, listOwnServices, listSources, locateVips } from '@lvs/checks/helpers'
 import type { DirectorOptions } from '@lvs/checks/options'
-import {
-  type Outcome,
-  readHostName,
-  readLocalAddresses,
-  runInTurns,
-  valueIfOk,
-  waitUntilIdle,
-} from '@lvs/checks/probe'
+import { type Outcome, readHostName, readLocalAddresses, valueIfOk, waitUntilIdle } from '@lvs/checks/probe'
 import type { TableRow } from '@lvs/checks/simulation'
 import { splitWords } from '@lvs/plugin/text'
+import { runInTurns } from '#probe/concurrency.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
 import { emptyLayout, listServices } from '#site/plan/layout.ts'
 import type { AdvertFilter, Instance, View } from '#wire/answer.ts'

@@ -6,7 +6,6 @@ import {
   followCounters,
   type NoteSource,
   type Reading,
-  resentLimits,
   splitAddress,
   type Traffic,
 } from '@lvs/checks/balancers'
@@ -14,6 +13,7 @@ import { orderBy, sumOf } from '@lvs/checks/core'
 import { formats, isUnanswered } from '@lvs/checks/parsers'
 import { askProgram, readKernelCounters, readNeighbours, valueIfOk } from '@lvs/checks/probe'
 import { remaining } from '@lvs/plugin'
+import { resentLimits } from '#balancers/traffic/thresholds.ts'
 import { type PeerSegments, parsePeerSegments } from '#parsers/host/resources.ts'
 import type { Segments } from '#wire/traffic.ts'
 import type { Context } from './run-check.ts'

@@ -1,10 +1,11 @@
 /** With DR and TUN, a director sees no answers. So each real server shows what its clients have got. */
 
 import type { NoteSource } from '@lvs/checks/balancers'
-import { formatEndpoint, undefinedIfEmpty, uniqueBy } from '@lvs/checks/core'
+import { formatEndpoint, uniqueBy } from '@lvs/checks/core'
 import type { RealServerFacts } from '@lvs/checks/facts'
 import { socketPlaceOf } from '@lvs/checks/helpers'
 import type { ServedPort } from '#balancers/proxy/served.ts'
+import { undefinedIfEmpty } from '#core/lists.ts'
 import type { View } from '#wire/answer.ts'
 import type { Context } from './run-check.ts'
 

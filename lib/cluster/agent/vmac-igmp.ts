@@ -1,9 +1,10 @@
 /** At each reload, a vmac joins the group of VRRP again. keepalived adds a rule that stops these reports of IGMP, but only at its start. */
 
-import { familyOf, namesOf } from '@lvs/checks/core'
+import { familyOf } from '@lvs/checks/core'
 import type { LocalDirectorFacts as LocalFacts } from '@lvs/checks/facts'
 import { betweenDirectors, out } from '@lvs/checks/helpers'
 import { mayStop } from '@lvs/checks/parsers'
+import { namesOf } from '#core/lists.ts'
 
 const report = {
   ...betweenDirectors,

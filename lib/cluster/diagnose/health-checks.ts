@@ -1,5 +1,5 @@
-import { namesOf } from '@lvs/checks/core'
 import { isProven } from '@lvs/checks/probe'
+import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import type { Service } from '#model/parts.ts'

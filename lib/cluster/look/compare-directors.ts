@@ -6,7 +6,6 @@ import {
   fix,
   formatService,
   type Hint,
-  namesOf,
   orderBy,
 } from '@lvs/checks/core'
 import { compareModels, type Difference, joinDifferences, listLimit, toFinding } from '@lvs/checks/helpers'
@@ -20,6 +19,7 @@ import { type Finding as CheckFinding, stateOf } from '@lvs/checks/rules'
 import { fitToDirectors } from '@lvs/checks/shared'
 import { group, severity, state } from '@lvs/plugin'
 import { spell } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
 import type { Finding } from '#rules/findings.ts'
 import { type Director, vipsOf } from '#site/file/directors.ts'
 

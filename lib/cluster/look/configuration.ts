@@ -1,7 +1,8 @@
 import { resolve } from 'node:path'
-import { formatEndpoint, namesOf, parseEndpoint, unique } from '@lvs/checks/core'
+import { formatEndpoint, parseEndpoint, unique } from '@lvs/checks/core'
 import { override } from '@lvs/plugin/runner'
 import { summarize } from '#agent/summarize.ts'
+import { namesOf } from '#core/lists.ts'
 import {
   type Director,
   type DirectorSource,

@@ -2,10 +2,11 @@
 
 import type { Conversation, ServiceFacts } from '@lvs/checks/facts'
 import { isUnheard } from '@lvs/checks/helpers'
-import { type Probes, runInTurns, type Target, waitAtMost } from '@lvs/checks/probe'
+import { type Probes, type Target, waitAtMost } from '@lvs/checks/probe'
 import { describeTarget } from '@lvs/checks/runtime'
 import { limitWaiting, readCall, type Timer } from '@lvs/plugin/runner'
 import { type Checked, runCheck } from '#agent/run-check.ts'
+import { runInTurns } from '#probe/concurrency.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import { agentCommands, agentWords } from '#site/options/agent-commands.ts'
 import { type Call, type Checks, checkOf, commandOf } from '#site/options/call.ts'

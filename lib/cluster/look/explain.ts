@@ -1,21 +1,12 @@
 /** Why NRPE or ssh has no answer of an agent, and what to do about it. */
 
-import {
-  type Action,
-  elsewhere,
-  type Family,
-  fix,
-  type Hint,
-  look,
-  namesOf,
-  orElse,
-  sshService,
-  writeFor,
-} from '@lvs/checks/core'
+import { type Action, elsewhere, type Family, fix, type Hint, look, orElse, writeFor } from '@lvs/checks/core'
 import { admitMessage } from '@lvs/checks/parsers'
 import { type CommandResult, type Failure, failure } from '@lvs/checks/probe'
 import { overload } from '@lvs/plugin/runner'
 import { quote, quoteWord, quoteWords, shorten } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
+import { sshService } from '#core/ssh-call.ts'
 import { emptySite, type Site } from '#site/file/site.ts'
 import { findSshPort, findSshUser, setupKey } from '#site/file/ssh-login.ts'
 import { lastLine } from '#wire/envelope.ts'

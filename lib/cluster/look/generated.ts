@@ -1,6 +1,7 @@
 import { resolve } from 'node:path'
 import { openStored, type Probes } from '@lvs/checks/probe'
 import { quoteWords } from '@lvs/plugin/text'
+import { clusterFiles } from '#probe/stored-files.ts'
 import { compareGenerated } from '#site/options/monitored.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
 import type { Lapse } from '#wire/lapse.ts'
@@ -19,7 +20,7 @@ export async function checkGenerated(
   const changes = isKnown && generated ? compareGenerated(generated, layout) : undefined
   if (generated === undefined || changes === undefined) return []
   const last = await openStored(
-    'objectsCommand',
+    clusterFiles.objectsCommand,
     nameInCache(options, layout.name, generated.format),
     probes,
   ).load()

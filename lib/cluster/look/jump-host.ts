@@ -1,7 +1,7 @@
-import { parseTypedHost } from '@lvs/checks/core'
 import type { Probes } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { quoteWords } from '@lvs/plugin/text'
+import { parseTypedHost } from '#core/typed-host.ts'
 import type { Site } from '#site/file/site.ts'
 
 /** One host of ProxyJump. */

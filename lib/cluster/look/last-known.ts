@@ -1,8 +1,7 @@
 import { resolve } from 'node:path'
 import { checksum } from '@lvs/checks/core'
 import {
-  type FileKind,
-  type KindWith,
+  type Declaration,
   nameFile,
   openStored,
   type Parser,
@@ -33,7 +32,7 @@ export function nameInCache(naming: ClusterKey, subject: string, ...more: readon
  * @param host empty for a file of the whole cluster
  */
 export function makeKey(
-  kind: FileKind,
+  kind: Declaration,
   naming: ClusterKey,
   host: string,
   ...more: readonly unknown[]
@@ -44,7 +43,7 @@ export function makeKey(
 
 /** Opens the one file of this kind that a cluster has. */
 export function openOfCluster<Value>(
-  kind: KindWith<'wire'>,
+  kind: Declaration<'wire'>,
   [naming, ...more]: readonly [ClusterKey, ...unknown[]],
   probes: Storing,
   parser: Parser<Value>,

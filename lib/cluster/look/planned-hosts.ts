@@ -1,6 +1,7 @@
-import { namesOf, parseEndpoint, unique } from '@lvs/checks/core'
+import { parseEndpoint, unique } from '@lvs/checks/core'
 import { advise, quote } from '@lvs/plugin/text'
 import { describeFailure } from '#agent/summarize.ts'
+import { namesOf } from '#core/lists.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
 import type { NamedHost } from '#wire/layout.ts'
 import type { Snapshot } from '#wire/look.ts'

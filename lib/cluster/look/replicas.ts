@@ -1,8 +1,9 @@
 /** Joins what the databases, their leaders and Patroni show about each replica. It asks nobody. */
 
 import { isPaused, type Pool, type Server, splitAddress } from '@lvs/checks/balancers'
-import { formatEndpoint, groupAlike, namesOf, parseAddress, type Replication } from '@lvs/checks/core'
+import { formatEndpoint, groupAlike, parseAddress, type Replication } from '@lvs/checks/core'
 import type { DatabaseResult } from '@lvs/checks/facts'
+import { namesOf } from '#core/lists.ts'
 import { AddressIndex } from '#site/plan/address-index.ts'
 import type { Snapshot } from '#wire/look.ts'
 import { listPools, listPrograms } from '#wire/older-trees.ts'

@@ -1,6 +1,7 @@
 import { unique } from '@lvs/checks/core'
-import { handleEvents, pause, runInTurns, Turns, waitUntilIdle } from '@lvs/checks/probe'
+import { handleEvents, pause, Turns, waitUntilIdle } from '@lvs/checks/probe'
 import { type Gathered, secondsLeft } from '#agent/run-check.ts'
+import { runInTurns } from '#probe/concurrency.ts'
 import { hasTimedService } from '#site/file/site-options.ts'
 import { AddressIndex } from '#site/plan/address-index.ts'
 import type { Plan, PlanHost } from '#site/plan/plan.ts'

@@ -6,6 +6,7 @@
 import { openStored, type Probes } from '@lvs/checks/probe'
 import { version } from '@lvs/checks/runtime'
 import type { Deadline } from '@lvs/plugin'
+import { clusterFiles } from '#probe/stored-files.ts'
 import type { Sharing } from '#site/options/sharing.ts'
 import { type ClusterKey, identifyCluster, nameInCache } from './last-known.ts'
 
@@ -61,7 +62,7 @@ export function share(
   began: Clocks,
   probes: Probes,
 ): Promise<boolean> {
-  return openStored('shared', name, probes).save(
+  return openStored(clusterFiles.shared, name, probes).save(
     `${question}\n${began.boot} ${began.uptime} ${began.time}\n${text}\n`,
   )
 }
@@ -74,7 +75,7 @@ export async function findShared(
   deadline: Deadline,
 ): Promise<SharedText | undefined> {
   if (sharing === undefined || sharing.isNew) return undefined
-  const file = await openStored('shared', name, probes).load()
+  const file = await openStored(clusterFiles.shared, name, probes).load()
   if (!file?.endsWith('\n')) return undefined
   const [asked, stamp = '', text = ''] = file.split('\n', 3)
   const [boot, uptime, time] = stamp.split(' ')

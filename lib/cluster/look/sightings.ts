@@ -3,6 +3,7 @@
 import { checksum } from '@lvs/checks/core'
 import { findOwnId, type StoredFile, type Storing } from '@lvs/checks/probe'
 import * as z from 'zod'
+import { clusterFiles } from '#probe/stored-files.ts'
 import { type ClusterOptions, isService, type StatusOptions } from '#site/options/options.ts'
 import { flag, name, time } from '#wire/fields.ts'
 import type { Snapshot } from '#wire/look.ts'
@@ -14,7 +15,12 @@ import { type ClusterKey, openOfCluster } from './last-known.ts'
 type Layout = Snapshot['layout']
 
 export function openSightings(layout: Layout, key: ClusterKey, probes: Storing): StoredFile<Sightings> {
-  return openOfCluster<Sightings>('sightings', [key, listMembers(layout, key)], probes, sightingsSchema)
+  return openOfCluster<Sightings>(
+    clusterFiles.sightings,
+    [key, listMembers(layout, key)],
+    probes,
+    sightingsSchema,
+  )
 }
 
 export type SightingOptions = ClusterOptions &
@@ -68,10 +74,10 @@ async function loadOlder(layout: Layout, key: ClusterKey, probes: Storing): Prom
   const outage = z.object({ service: name, pool: name.optional(), isOfPage: flag, time })
   const replica = z.object({ key: name, first: time, last: time })
   const [spells = [], run, outages = [], replicas = []] = await Promise.all([
-    openOfCluster('spells', byMembers, probes, sightingSchema.array()).load(),
-    openOfCluster('onsets', byMembers, probes, lastRun).load(),
-    openOfCluster('outages', byVip, probes, outage.array()).load(),
-    openOfCluster('replicas', byVip, probes, replica.array()).load(),
+    openOfCluster(clusterFiles.spells, byMembers, probes, sightingSchema.array()).load(),
+    openOfCluster(clusterFiles.onsets, byMembers, probes, lastRun).load(),
+    openOfCluster(clusterFiles.outages, byVip, probes, outage.array()).load(),
+    openOfCluster(clusterFiles.replicas, byVip, probes, replica.array()).load(),
   ])
   return {
     run: run && { began: run.began, ended: run.time, active: run.active },

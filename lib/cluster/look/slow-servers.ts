@@ -2,16 +2,15 @@
 import {
   continueTraffic,
   keyOfServer,
-  listByServer,
   recallTraffic,
   roundSeconds,
-  type ServerTraffic,
   type Stretch,
   slowMs,
 } from '@lvs/checks/balancers'
 import { formatEndpoint } from '@lvs/checks/core'
 import type { DirectResult } from '@lvs/checks/facts'
 import { secondsLeft } from '#agent/run-check.ts'
+import { listByServer, type ServerTraffic } from '#balancers/traffic/select.ts'
 import type { AddressIndex } from '#site/plan/address-index.ts'
 import type { Report } from '#wire/answer.ts'
 import type { Layout } from '#wire/layout.ts'

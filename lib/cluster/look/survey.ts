@@ -1,6 +1,7 @@
 import { unique } from '@lvs/checks/core'
 import type { DescribedModel } from '@lvs/checks/parsers'
 import { type Failure, failure, type Outcome, openStored, waitAtMost } from '@lvs/checks/probe'
+import { clusterFiles } from '#probe/stored-files.ts'
 import { type DirectorSource, nameDirectors, undescribed } from '#site/file/directors.ts'
 import type { Site } from '#site/file/site.ts'
 import { hasTimedService } from '#site/file/site-options.ts'
@@ -178,8 +179,8 @@ export class Survey {
   ): Promise<void> {
     const { probes, options, deadline, site } = this.#surveying
     const key = nameInCache(options, address, named.given.file, named.given['config-id'])
-    const file = openStored('description', key, probes)
-    const callsFile = openStored('descriptionCalls', key, probes)
+    const file = openStored(clusterFiles.description, key, probes)
+    const callsFile = openStored(clusterFiles.descriptionCalls, key, probes)
     const isWithChecks = this.#urgency === 'with the checks'
     const addsPeers = this.#seeksPeers && !isPeer
     const delivered = Promise.withResolvers<string | undefined>()

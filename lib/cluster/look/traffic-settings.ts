@@ -1,8 +1,9 @@
 /** Finds the websites and services for the keys `traffic` of the site file. Only the agents know the names of websites. */
 
 import { matchesName } from '@lvs/checks/balancers'
-import { namesOf, unique, uniqueBy } from '@lvs/checks/core'
+import { unique, uniqueBy } from '@lvs/checks/core'
 import { advise } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
 import { toSiteKey } from '#site/file/service-key.ts'
 import type { Site } from '#site/file/site.ts'
 import { isGiven, type SiteTraffic } from '#site/file/site-traffic.ts'

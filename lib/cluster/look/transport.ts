@@ -11,6 +11,7 @@ import {
 import { chosenFamily } from '@lvs/plugin'
 import { formatSize } from '@lvs/plugin/text'
 import { type Context, secondsLeft } from '#agent/run-check.ts'
+import { clusterFiles } from '#probe/stored-files.ts'
 import { suggestSiteFile } from '#site/file/read-cluster.ts'
 import type { Site } from '#site/file/site.ts'
 import { narrowToHost } from '#site/file/ssh-login.ts'
@@ -113,8 +114,8 @@ async function runNrpe(
     return run.ok ? success({ ...run.value, stdout: run.value.stdout.replace(fallbackNotice, '') }) : run
   }
   // NRPE 3 needs -3, but NRPE 4 refuses it. After a wrong guess, NRPE logs an error, and check_nrpe falls back to version 2.
-  const key: string = makeKey('nrpeVersion', anyCluster, address, site.nrpe.port, program.value)
-  const file = openStored('nrpeVersion', key, probes)
+  const key: string = makeKey(clusterFiles.nrpeVersion, anyCluster, address, site.nrpe.port, program.value)
+  const file = openStored(clusterFiles.nrpeVersion, key, probes)
   const isVersion3: boolean = (await file.load()) === '3'
   const first = await ask(isVersion3)
   if (!first.ok || !isCutByNrpe(first.value)) return first

@@ -1,7 +1,8 @@
 /** A reload clears the counters of a proxy, and nginx has none. So the monitoring host remembers which pools it has seen in use. */
 
-import { showsUse } from '@lvs/checks/balancers'
 import type { Probes } from '@lvs/checks/probe'
+import { showsUse } from '#balancers/pool-use.ts'
+import { clusterFiles } from '#probe/stored-files.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
 import { names } from '#wire/fields.ts'
 import { unpackHandover } from '#wire/handover-content.ts'
@@ -18,7 +19,7 @@ export async function recallUsedPools(
   const pools = listPools(views)
   if (pools.length === 0) return undefined
   const directors = layout.directors.map(({ addresses }) => addresses[0])
-  const file = openOfCluster('usedPools', [options, directors], probes, names)
+  const file = openOfCluster(clusterFiles.usedPools, [options, directors], probes, names)
   const saved = new Set(await file.load())
   const earlier = saved.union(new Set(unpackHandover(options.handover?.packed).usedPools))
   // A pool that has left the files starts again as a new one.

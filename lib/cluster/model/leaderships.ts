@@ -1,8 +1,9 @@
 /** A VIP may follow the leader of a database: a tracked script then passes on that director, and fails on each follower on purpose. */
 
-import { namesOf, unique } from '@lvs/checks/core'
+import { unique } from '@lvs/checks/core'
 import type { DescribedInstance, DescribedModel } from '@lvs/checks/parsers'
 import type { Tracked } from '@lvs/checks/simulation'
+import { namesOf } from '#core/lists.ts'
 import type { Instance } from '#wire/answer.ts'
 import type { Snapshot } from '#wire/look.ts'
 import { listInstanceVips } from './filtered-adverts.ts'

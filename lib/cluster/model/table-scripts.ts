@@ -1,7 +1,7 @@
 /** Some directors get their virtual servers from a notify script, when they become MASTER. */
 
-import { listAllServers } from '@lvs/checks/parsers'
 import { findScript, type NotifyScript } from '@lvs/checks/shared'
+import { listAllServers } from '#parsers/keepalived/all-servers.ts'
 import type { Director, Parts } from './parts.ts'
 import type { Problem } from './problem.ts'
 

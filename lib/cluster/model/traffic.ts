@@ -1,7 +1,8 @@
 /** The traffic of the directors that have the clients, and the limits that the site file sets for it. */
 
-import { chooseTraffic, type Pool, type Server, type Traffic } from '@lvs/checks/balancers'
+import type { Pool, Server, Traffic } from '@lvs/checks/balancers'
 import { defaultLimits, type TrafficLimits } from '#balancers/traffic/judge.ts'
+import { chooseTraffic } from '#balancers/traffic/select.ts'
 import type { Verdict } from '#balancers/traffic/verdict.ts'
 import type { TrafficSetting } from '#wire/traffic.ts'
 import type { OwnTree, Parts } from './parts.ts'

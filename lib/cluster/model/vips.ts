@@ -1,4 +1,5 @@
-import { namesOf, unique } from '@lvs/checks/core'
+import { unique } from '@lvs/checks/core'
+import { namesOf } from '#core/lists.ts'
 import type { View } from '#wire/answer.ts'
 import { listSightings, type Sighting } from '#wire/floating.ts'
 import type { Layout } from '#wire/layout.ts'

@@ -1,6 +1,6 @@
 /** Unplanned failures. */
 
-import { elsewhere, familyOf, isOfLoopback, namesOf, unique } from '@lvs/checks/core'
+import { elsewhere, familyOf, isOfLoopback, unique } from '@lvs/checks/core'
 import type { DescribedInstance } from '@lvs/checks/parsers'
 import {
   type Director,
@@ -11,6 +11,7 @@ import {
   type Tracked,
 } from '@lvs/checks/simulation'
 import { joinWords } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { addDirectors, addServers, assess } from './assess.ts'

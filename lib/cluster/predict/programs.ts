@@ -1,11 +1,12 @@
 /** The death of a program that serves a VIP. If a tracker notices it, the failure of that tracker is its prediction. */
 
 import { findBalancer, type OwnProgram } from '@lvs/checks/balancers'
-import { elsewhere, fix, groupAlike, namesOf, unique } from '@lvs/checks/core'
+import { elsewhere, fix, groupAlike, unique } from '@lvs/checks/core'
 import type { DescribedInstance, Watch } from '@lvs/checks/parsers'
 import { isSameTracker, keyOf, listWatches } from '@lvs/checks/simulation'
 import type { Gap } from '@lvs/plugin'
 import { joinWords, withVerb } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Service } from '#model/parts.ts'
 import type { Concern } from '#model/problem.ts'

@@ -1,9 +1,10 @@
 /** A failover to a replica with old data loses writes. An earlier test of the failover does not change that. */
 
-import { describeReplication, elsewhere, isBroken, look, namesOf } from '@lvs/checks/core'
+import { describeReplication, elsewhere, isBroken, look } from '@lvs/checks/core'
 import { adviseOnReplication } from '@lvs/checks/helpers'
 import type { Gap } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { listReplicaGaps } from '#model/evaluate/replicas.ts'
 import { nameService } from '#model/names.ts'

@@ -1,5 +1,5 @@
 import { unique } from '@lvs/checks/core'
-import { type CommandOutcome, type Probes, pause, sharedRoutes, success } from '@lvs/checks/probe'
+import { type CommandOutcome, type Probes, pause, success } from '@lvs/checks/probe'
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 
 /** Milliseconds between two programs that answer the same kind of question. */
@@ -101,3 +101,6 @@ export function shareRoutes(probes: Probes, deadline: Deadline): Probes {
   }
   return { ...probes, readFile, command: batchQuestions(probes, deadline) }
 }
+
+/** Each check of a VIP looks in these files whether this host has it. Checks that start within so many milliseconds share one look. */
+export const sharedRoutes = { files: ['/proc/net/fib_trie', '/proc/net/ipv6_route'], ms: 100 }

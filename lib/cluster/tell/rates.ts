@@ -1,7 +1,6 @@
 /** The present traffic as numbers, for the picture, the page, perfdata and metrics. A value that is unknown is absent, never 0. */
 
 import {
-  chooseTraffic,
   listPoolNames,
   listServing,
   longestLookSeconds,
@@ -15,6 +14,7 @@ import {
   type Website,
 } from '@lvs/checks/balancers'
 import { sumOf, unique } from '@lvs/checks/core'
+import { chooseTraffic } from '#balancers/traffic/select.ts'
 import type { OwnTree, Parts } from '#model/parts.ts'
 import { joinSeen, listActiveTrees, listPoolTraffic, listSeen } from '#model/traffic.ts'
 

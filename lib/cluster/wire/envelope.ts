@@ -1,11 +1,12 @@
 /** Each answer of an agent is one line of JSON. A long one is compressed, in the key `packed`. */
 
 import { inflateSync } from 'node:zlib'
-import { fix, limits } from '@lvs/checks/core'
-import { describeExcess } from '@lvs/checks/parsers'
+import { fix } from '@lvs/checks/core'
 import { type Failure, failure, type Outcome, success } from '@lvs/checks/probe'
 import { formatSize } from '@lvs/plugin/text'
 import * as z from 'zod'
+import { clusterLimits } from '#core/limits.ts'
+import { describeExcess } from './excess.ts'
 import { actions, longText } from './fields.ts'
 import type { MoreAnswers } from './write-answer.ts'
 
@@ -43,7 +44,9 @@ export function readEnvelope(output: string, format?: AnswerFormat): Outcome<unk
       if (problem !== undefined) return failure('missing', problem.text, problem.actions)
     }
     if (typeof sent.packed !== 'string') return success(sent)
-    const bytes = inflateSync(Buffer.from(sent.packed, 'base64'), { maxOutputLength: limits.unpackedAnswer })
+    const bytes = inflateSync(Buffer.from(sent.packed, 'base64'), {
+      maxOutputLength: clusterLimits.unpackedAnswer,
+    })
     return success(JSON.parse(bytes.toString()))
   } catch (error) {
     return explainExcess(error)
@@ -55,7 +58,7 @@ export function explainExcess(error: unknown): Failure | undefined {
   if (Object(error).code === 'ERR_BUFFER_TOO_LARGE')
     return failure(
       'missing',
-      `its answer unpacks to more than the limit of ${formatSize(limits.unpackedAnswer)}`,
+      `its answer unpacks to more than the limit of ${formatSize(clusterLimits.unpackedAnswer)}`,
     )
   const excess: string | undefined = describeExcess(error)
   return excess === undefined ? undefined : failure('missing', `in its answer, ${excess}`)

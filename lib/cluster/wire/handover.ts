@@ -1,7 +1,7 @@
 /** The line in which a service hands its part of the store to another node. handover-content.ts reads its content, which needs zod. */
 
-import { limits } from '@lvs/checks/core'
 import type { Kind } from '@lvs/plugin'
+import { clusterLimits } from '#core/limits.ts'
 import type { Finding } from '#rules/findings.ts'
 import type { HandoverContent } from './handover-content.ts'
 import { mostMemoryBytes } from './memory.ts'
@@ -57,6 +57,6 @@ export function packHandover({ sightings, answers, usedPools }: HandoverContent)
       usedPools: usedPools.slice(0, size),
     })
     const packed: string = process.getBuiltinModule('node:zlib').deflateSync(json).toString('base64url')
-    if (packed.length <= limits.handover && Buffer.byteLength(json) <= mostMemoryBytes) return packed
+    if (packed.length <= clusterLimits.handover && Buffer.byteLength(json) <= mostMemoryBytes) return packed
   }
 }

@@ -3,11 +3,11 @@
  * another one may be writing.
  */
 
-import { storedFiles } from '@lvs/checks/probe'
 import type { State } from '@lvs/plugin'
+import { clusterFiles } from '#probe/stored-files.ts'
 
 /** For each history. `look` is the bytes of one look. */
-export const historyLimits = { looks: 200, bytes: 32_000_000, look: storedFiles.history.maxBytes }
+export const historyLimits = { looks: 200, bytes: 32_000_000, look: clusterFiles.history.maxBytes }
 
 /** They have separate histories, because only the monitoring system knows the downtimes. */
 export type Recorder = 'check' | 'status'

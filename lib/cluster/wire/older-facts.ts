@@ -1,6 +1,7 @@
 /** Versions before 0.12.0 sent alarms and perfdata instead of facts. Only this file infers the facts from them. */
 import { parseEndpoint } from '@lvs/checks/core'
-import { type FailingTracker, joinObserved, type Observed, type RequestResult } from '@lvs/checks/facts'
+import type { FailingTracker, Observed, RequestResult } from '@lvs/checks/facts'
+import { joinObserved } from '#core/observed.ts'
 import type { Report, SentProblem } from './answer.ts'
 
 export function upgradeReport(report: Report): Report {

@@ -1,6 +1,7 @@
 /** How long a sighting counts. The quick scripts need that, so this file loads no schema. */
+
 import { maxPastSeconds } from '@lvs/checks/balancers'
-import { storedFiles } from '@lvs/checks/probe'
+import { clusterFiles } from '#probe/stored-files.ts'
 import type { Snapshot } from './look.ts'
 import type { Replica } from './replication.ts'
 import type { Seen, Sighting } from './sightings.ts'
@@ -13,7 +14,7 @@ export function isCurrent(
   now: number,
   minKeptMs: number = 0,
 ): boolean {
-  const { lifetime, maxAhead } = storedFiles.sightings
+  const { lifetime, maxAhead } = clusterFiles.sightings
   if (first > now + maxAhead || now - last > lifetime) return false
   switch (kind) {
     case 'outage':

@@ -1,9 +1,9 @@
 /** The one record of when the monitoring host has first and last seen something. */
 
 import { trafficSources } from '@lvs/checks/balancers'
-import { limits } from '@lvs/checks/core'
 import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
+import { clusterLimits } from '#core/limits.ts'
 import { failoversSchema } from './failovers.ts'
 import { amount, flag, lenient, name, names, time } from './fields.ts'
 import { windowSchema } from './traffic.ts'
@@ -34,7 +34,7 @@ const alarmSchema = z.object({
   /** The numbers of its sentence, and those from which a repair must differ. */
   shown: windowSchema,
   proof: windowSchema,
-  outliers: z.array(z.object({ name, proof: windowSchema })).max(limits.partsOfAlarm),
+  outliers: z.array(z.object({ name, proof: windowSchema })).max(clusterLimits.partsOfAlarm),
 })
 /** An Alarm is the last proof of harm to real clients. */
 export type Alarm = TypeOf<typeof alarmSchema>
@@ -75,7 +75,7 @@ export type Question = keyof Terms
 export const sightingsSchema = z.object({
   /** The run that has saved them. */
   run: z.object({ began: time, ended: time, active: names }).optional(),
-  list: z.array(sightingSchema).max(kinds.length * limits.sightings),
+  list: z.array(sightingSchema).max(kinds.length * clusterLimits.sightings),
   failovers: lenient(failoversSchema),
   terms: termsSchema.optional(),
 })

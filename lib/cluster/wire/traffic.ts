@@ -8,7 +8,6 @@ import {
   type PastStretch,
   type RequestFailure,
   type TrafficSample as Sample,
-  type ServerTraffic,
   type SourceReport,
   type Stretch,
   type Traffic,
@@ -18,6 +17,7 @@ import {
 } from '@lvs/checks/balancers'
 import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
+import type { ServerTraffic } from '#balancers/traffic/select.ts'
 import { actions, amount, flag, type KeysOf, lenient, longText, name, names, seconds } from './fields.ts'
 
 const share = amount.max(1)

@@ -1,9 +1,9 @@
 /** The requests to the websites of a cluster, each with its last answer. One look only sends some of them. */
 
 import { obstacles } from '@lvs/checks/balancers'
-import { limits } from '@lvs/checks/core'
 import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
+import { clusterLimits } from '#core/limits.ts'
 import { certificateEnd, chainSchema } from './certificate.ts'
 import { flag, name, names, port, text, time } from './fields.ts'
 
@@ -74,10 +74,10 @@ const unreached = z.object({ service: name, standby: name.optional(), reason: te
 export type Unreached = TypeOf<typeof unreached>
 
 export const websitesSchema = z.object({
-  visits: z.array(visit).max(limits.visits),
+  visits: z.array(visit).max(clusterLimits.visits),
   /** The websites that the request of their service asks for. */
   ofServices: names.optional(),
-  skipped: z.array(skipped).max(limits.visits),
+  skipped: z.array(skipped).max(clusterLimits.visits),
   unreached: z.array(unreached),
   /** Another service reports the certificates that are about to expire. */
   ignoresExpiring: flag,

@@ -2,17 +2,18 @@ import {
   hasHarm,
   limitSources,
   mayAlarm,
-  type ServerTraffic,
   type SourceReport,
   shortenPast,
   sumStretches,
   type Traffic,
   withoutTree,
 } from '@lvs/checks/balancers'
-import { limits, outputLimits } from '@lvs/checks/core'
+import { outputLimits } from '@lvs/checks/core'
 import { version } from '@lvs/checks/runtime'
 import { cutLists, renderFacts } from '@lvs/plugin/runner'
 import { formatSize } from '@lvs/plugin/text'
+import type { ServerTraffic } from '#balancers/traffic/select.ts'
+import { clusterLimits } from '#core/limits.ts'
 import type { View } from './answer.ts'
 import type { Snapshot } from './look.ts'
 import { moveRedirections } from './redirections.ts'
@@ -95,7 +96,7 @@ export function writeAnswer(
   const packed = attempts
     .values()
     .map(([each, edit]) => Buffer.from(stringify(each, edit)))
-    .filter(({ length }) => length <= limits.unpackedAnswer)
+    .filter(({ length }) => length <= clusterLimits.unpackedAnswer)
     .map(each => deflateSync(each).toString('base64'))
     .find(({ length }) => length < limit)
   const tooLong = {

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import * as z from 'zod'
-import { describeExcess, list } from '../../../lib/checks/parsers/schema.ts'
+import { list } from '../../../lib/checks/parsers/schema.ts'
+import { describeExcess } from '../../../lib/cluster/wire/excess.ts'
 
 const makeSchema = () => list(z.object({ ports: list(z.int().max(9), 2) }), 2_000)
 

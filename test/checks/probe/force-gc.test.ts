@@ -1,6 +1,7 @@
 import { setImmediate as nextLoop } from 'node:timers/promises'
 import { expect, test, vi } from 'vitest'
-import { collectInThread, countGarbage } from '../../../lib/checks/probe/force-gc.ts'
+import { countGarbage } from '../../../lib/checks/probe/force-gc.ts'
+import { collectInThread } from '../../../lib/cluster/commands/serve/garbage.ts'
 
 test('after many bytes, the collector runs at once', async () => {
   const garbage = new WeakRef({})

@@ -1,8 +1,9 @@
 /** Two nodes of Icinga 2 run a service in turns, and each has a store of its own. test/integration/satellites plays the real ones. */
+
 import { randomBytes } from 'node:crypto'
 import { expect, test } from 'vitest'
-import { limits } from '../../../lib/checks/core/limits.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
+import { clusterLimits } from '../../../lib/cluster/core/limits.ts'
 import type { SightingOptions } from '../../../lib/cluster/look/sightings.ts'
 import { judgeOverload } from '../../../lib/cluster/tell/pager/hold.ts'
 import { handoverLine, packHandover } from '../../../lib/cluster/wire/handover.ts'
@@ -137,6 +138,6 @@ test('a large cluster keeps the beginning of each list', () => {
   const sightings = [{ kind: 'outage', subject: 'TCP 192.0.2.10:80', first: 1, last: 2 }] as const
   const packed: string = packHandover({ sightings, answers: [], usedPools })
   const content = unpackHandover(packed)
-  expect(packed.length).toBeLessThanOrEqual(limits.handover)
+  expect(packed.length).toBeLessThanOrEqual(clusterLimits.handover)
   expect([content.sightings, content.usedPools[100]]).toEqual([sightings, usedPools[100]])
 })

@@ -1,7 +1,7 @@
 /** Targets for all that `lvs-checks what-if` reads. */
 
 import { findTextFlaw } from '../../../lib/checks/parsers/host/script/script-flaw.ts'
-import { expandWord, parseShell } from '../../../lib/checks/parsers/host/script/shell.ts'
+import { parseShell } from '../../../lib/checks/parsers/host/script/shell.ts'
 import { parseConnections } from '../../../lib/checks/parsers/ipvs/connections.ts'
 import { parseTable } from '../../../lib/checks/parsers/ipvs/parse-table.ts'
 import { play } from '../../../lib/checks/simulation/vrrp/play.ts'
@@ -11,6 +11,7 @@ import { compareLifetimes, isSuspicious } from '../../../lib/cluster/balancers/i
 import { readAnswer } from '../../../lib/cluster/look/health-check.ts'
 import { assumeHealthyHosts } from '../../../lib/cluster/model/cluster.ts'
 import { listChanges } from '../../../lib/cluster/parsers/boot/commands.ts'
+import { expandWord } from '../../../lib/cluster/parsers/boot/expand-word.ts'
 import { listEntries, listLines } from '../../../lib/cluster/parsers/boot/lines.ts'
 import { listStanzas } from '../../../lib/cluster/parsers/boot/network-files.ts'
 import { joinSavedIptables, parseSavedNft } from '../../../lib/cluster/parsers/boot/saved-rules.ts'

@@ -82,7 +82,7 @@ function isEnabled(section: Section): boolean {
 /** With these, a backend needs no server. */
 const ownAnswers = /^(?:error(?:files?|loc\d*)|http-error|http-request|tcp-request|redirect|stats|dispatch)$/
 
-/** Seconds. A longer time is of no use for a prediction. */
+/** Seconds. A longer time says nothing about a failover. */
 const longestNotice: number = 86_400
 
 /** What all servers of a pool have in common. */

@@ -21,9 +21,8 @@ import type { Probes } from '#probe/probes.ts'
 import { readShared } from '#probe/share.ts'
 import type { Balancer } from '../balancer.ts'
 import { balancers } from '../balancers.ts'
-import { listPoolNames } from '../tree.ts'
 import { ProxyFiles } from './files.ts'
-import type { Entrance, LocatedConfig, ProxyConfig, ProxyReader, RunningProxy } from './proxy.ts'
+import type { LocatedConfig, ProxyConfig, ProxyReader, RunningProxy } from './proxy.ts'
 import type { Family } from './rivals.ts'
 
 export interface FoundProxy extends RunningProxy {
@@ -47,20 +46,6 @@ export async function findProxies(probes: Probes, deadline: Deadline): Promise<F
   // Without /proc, the checks of the sockets already fail.
   if (found.kind !== 'missing') noteGap('the proxies', found, probes)
   return []
-}
-
-export async function listEntrances(probes: Probes, deadline: Deadline): Promise<Entrance[]> {
-  return (await findProxies(probes, deadline)).flatMap(({ config }) =>
-    config.ok ? config.value.entrances : [],
-  )
-}
-
-/** The ports on each address that lead to pools. */
-export function listProxiedPorts(all: readonly Entrance[]): number[] {
-  const ports = all.flatMap(({ address, websites, ports: [port] }) =>
-    address || listPoolNames(websites).length === 0 || port > 65_535 ? [] : port,
-  )
-  return [...new Set(ports)]
 }
 
 async function readProxies(probes: Probes, deadline: Deadline): Promise<Outcome<FoundProxy[]>> {

@@ -6,7 +6,6 @@ import {
   fewestFailures,
   maxHarmAge,
   medianShare,
-  ownRequests,
   type PastStretch,
   presentSeconds,
   type Sample,
@@ -74,9 +73,9 @@ export function findHarm(traffic: Traffic, expectation: Expectation): Harm | und
   const stretches = traffic.stretches.map(each =>
     slow ? { ...each, failed: isOfMedian ? 0 : (each.late ?? 0) } : each,
   )
-  // A repair that has not helped must not delay the mail again, so `since` does not count here.
+  // A repair that has not helped must not shorten the duration, so `since` does not count here.
   const courses: number[] = [whole, stretches].map(each => measureCourse(each, shown).lasted)
-  // Below a second, an agent joins the stretches. Only the site file sets such a limit.
+  // Below a second, an agent joins the stretches. Only the user sets such a limit.
   const lasted: number = Math.max(...courses, Number(slow?.minMs) < slowMs ? Math.round(proof.seconds) : 0)
   const harmed: Window[] = all.slice(0, windows.indexOf(shown) + 1).filter(({ failed }) => failed > 0)
   // One fault may follow another.
@@ -131,9 +130,4 @@ export function findPeak(
 function hasGap(all: readonly Stretch[], at: number): boolean {
   const [newer, older] = all.slice(at, at + 2)
   return newer !== undefined && older !== undefined && older.age > newer.age + newer.seconds + minHarmSeconds
-}
-
-/** Whether the requests of the monitoring host could have caused all of it. */
-export function mayBeOwn({ failed, seconds, visitors }: Window): boolean {
-  return visitors?.equal === undefined && failed <= 2 * ownRequests * Math.max(1, seconds / 60)
 }

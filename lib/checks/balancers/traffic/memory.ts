@@ -2,6 +2,7 @@
 
 import type { Deadline } from '@lvs/plugin'
 import { openStored, type StoredFile } from '#probe/files/stored-file.ts'
+import { storedFiles } from '#probe/files/stored-files.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { Pool } from '../tree.ts'
 import { calmStretches, continuePast, mayAlarm, shortenPast, sumPast } from './past.ts'
@@ -38,22 +39,6 @@ export function poolOf(key: string): string {
   return end < 0 ? key : key.slice(0, end)
 }
 
-/** The traffic of a real server in one virtual server. */
-export interface ServerTraffic {
-  /** As formatService() writes it. */
-  readonly service: string
-  /** `192.0.2.21:80` */
-  readonly server: string
-  readonly traffic: readonly Traffic[]
-}
-
-export function listByServer(all: Iterable<readonly [key: string, Traffic]>): ServerTraffic[] {
-  return [...Map.groupBy(all, ([key]) => key)].map(([key, own]) => {
-    const [service = '', server = ''] = key.split('\n')
-    return { service, server, traffic: own.map(([, traffic]) => traffic) }
-  })
-}
-
 interface Kept {
   /** Their ages count from the time of the file. */
   readonly stretches: readonly Stretch[]
@@ -84,7 +69,7 @@ const fewestToLearn: number = 50
 
 /** Several network namespaces may share a store. Returns undefined if ours is unknown. */
 export async function openOfNamespace<Content>(
-  kind: 'traffic' | 'visitors',
+  kind: typeof storedFiles.traffic | typeof storedFiles.visitors,
   name: string,
   probes: Probes,
 ): Promise<StoredFile<Content> | undefined> {
@@ -98,7 +83,7 @@ export async function recallTraffic<Own = never>(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Memory<Own>> {
-  const file = await openOfNamespace<Saved<Own>>('traffic', name, probes)
+  const file = await openOfNamespace<Saved<Own>>(storedFiles.traffic, name, probes)
   const saved: Saved<Own> | undefined = await file?.load()
   if (saved === undefined || !file?.isFresh(saved.time, deadline.today()))
     return { file, subjects: new Map() }

@@ -116,8 +116,6 @@ export const maxPastStretches: number = 48
 export const maxPastSeconds: number = 7 * 86_400
 /** Seconds. Older harm opens no alarm, although it may add to newer harm. */
 export const maxHarmAge: number = 3_600
-/** A mail needs so many seconds of harm. Two snapshots in a row prove them. */
-export const minSecondsForMail: number = 45
 /** Fewer failures prove nothing. */
 export const fewestFailures: number = 5
 /** The default limit for the share of failed requests. */
@@ -126,8 +124,6 @@ export const usualLimit: number = 0.05
 export const medianShare: number = 0.5
 /** One look sends about so many requests to a proxy. */
 export const ownRequests: number = 10
-/** The shares of resent segments that are too much, by what confirms them. */
-export const resentLimits = { withPings: 0.03, withPeers: 0.04 } as const
 /** A quicker answer is never slow. */
 export const slowMs: number = 1_000
 
@@ -149,15 +145,6 @@ export function sumStretches(all: readonly Stretch[]): Stretch {
     denied: all.reduce((sum, each) => sum + (each.denied ?? 0), 0) || undefined,
     late: all.reduce((sum, each) => sum + (each.late ?? 0), 0) || undefined,
   }
-}
-
-export function scaleTraffic(traffic: Traffic, factor: number): Traffic {
-  const stretches: Stretch[] = traffic.stretches.map(each => ({
-    ...each,
-    requests: Math.round(each.requests * factor),
-    failed: Math.round(each.failed * factor),
-  }))
-  return { ...traffic, stretches }
 }
 
 export function roundSeconds(seconds: number): number {
@@ -201,12 +188,6 @@ export function countIdle({ stretches }: Pick<Traffic, 'stretches'>): number {
   const { requests, seconds } = sumPresent({ stretches })
   const end: number = stretches.findIndex(each => each.requests > (0.1 * each.seconds * requests) / seconds)
   return (stretches[end]?.age ?? presentSeconds) < presentSeconds ? end : 0
-}
-
-/** The source that shows most about the requests. */
-export function chooseTraffic(all: readonly Traffic[] = []): Traffic | undefined {
-  const order: readonly TrafficSource[] = ['log', 'counters', 'connections']
-  return order.flatMap(source => all.find(each => each.source === source) ?? [])[0]
 }
 
 /** The ages at which the stretches of a log end. The newest ones are short, so that a repair shows soon. */

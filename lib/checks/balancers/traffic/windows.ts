@@ -7,8 +7,6 @@ import {
   type Stretch,
   shareOf,
   slowMs,
-  sumPresent,
-  sumStretches,
   type Traffic,
   type Visitors,
 } from './traffic.ts'
@@ -86,15 +84,6 @@ export function rateHarm(window: Window): number {
 /** Over hours, scanners leave many failed connections. So their past only ends an alarm. */
 export function selectPast({ source, past, stretches }: Traffic): readonly PastStretch[] {
   return source === 'connections' ? stretches : (past ?? stretches)
-}
-
-/** Sums the failures of the last so many seconds. */
-export function sumRecent(traffic: Traffic, seconds: number): Window {
-  const past: readonly PastStretch[] = selectPast(traffic)
-  if (past === traffic.stretches) return sumPresent(traffic, seconds)
-  // The stretch of a single line has no length.
-  const own: PastStretch[] = past.filter(each => each.age < seconds + (each.visitors ? 1 : 0))
-  return { ...sumStretches(own), visitors: own.at(-1)?.visitors }
 }
 
 /** Returns how long the newest fault has lasted, and its longest pause. */

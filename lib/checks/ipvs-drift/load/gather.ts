@@ -5,6 +5,7 @@ import type { Interface } from '#parsers/host/interface.ts'
 import type { Forwarded } from '#parsers/ipvs/statistics.ts'
 import type { VrrpInstance } from '#parsers/keepalived/model.ts'
 import { noteGap } from '#probe/gaps.ts'
+import { mayAdminister } from '#probe/host/capabilities.ts'
 import { readWhole } from '#probe/host/config-model.ts'
 import { readInterfaces } from '#probe/host/iproute.ts'
 import { askCounters, readStatistics } from '#probe/host/ipvs.ts'
@@ -51,7 +52,6 @@ async function readCounters(
   if (whole?.ok === false) noteGap('the counters of IPVS', whole, probes)
   const total: Forwarded | undefined = valueIfOk(whole)
   if (isWhole && !options['per-service'] && !options['per-real-server']) return { total }
-  const { mayAdminister } = await import('#probe/host/firewall.ts')
   const mayAsk: boolean = options.ipvsadm || (await mayAdminister({ ...probes, noteGap: undefined }))
   const all = mayAsk
     ? await askCounters(table.enter ?? [], probes, deadline)

@@ -61,7 +61,3 @@ export function contains(outer: Span, inner: Span): boolean {
 export function isWhole({ family, first, last }: Span): boolean {
   return first === (family === 4 ? 0 : 0n) && last === (family === 4 ? whole4 : whole6)
 }
-
-export function overlaps(one: Span, other: Span): boolean {
-  return one.family === other.family && one.first <= other.last && other.first <= one.last
-}

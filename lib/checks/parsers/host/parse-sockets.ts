@@ -1,5 +1,5 @@
 import { familyOf, parseAddress } from '#core/address.ts'
-import { formatService, type Protocol } from '#core/service.ts'
+import type { Protocol } from '#core/service.ts'
 import type { Socket } from './socket.ts'
 
 /** The state of a listening socket. */
@@ -101,24 +101,8 @@ export function parseOpenSockets(text: string): readonly Socket[] | undefined {
   return sockets
 }
 
-/** The connections in the output of `ss -Htn state established`, for each local address and port as formatService() writes them. */
-export function parseEstablished(text: string): ReadonlyMap<string, number> {
-  const written = new Map<string, number>()
-  for (const line of text.split('\n')) {
-    const [, , local = ''] = line.split(/ +/, 3)
-    written.set(local, (written.get(local) ?? 0) + 1)
-  }
-  const counts = new Map<string, number>()
-  for (const [local, number] of written) {
-    const socket = readEndpoint('tcp', local)
-    const key = socket && formatService({ kind: 'address', ...socket })
-    if (key !== undefined) counts.set(key, (counts.get(key) ?? 0) + number)
-  }
-  return counts
-}
-
 /** `192.0.2.10:80`, `*:80` or `[fe80::1]%eth0:80` */
-function readEndpoint(kind: 'tcp' | 'udp', text: string): Socket | undefined {
+export function readEndpoint(kind: 'tcp' | 'udp', text: string): Socket | undefined {
   const [, ipv6, other, port] =
     /^(?:\[([^\]]{2,70})\]|(\*|[\d.]{7,15}))(?:%\S{1,20})?:(\d{1,5})$/.exec(text) ?? []
   const address: string | undefined = ipv6 ?? (other === '*' ? '::' : other)

@@ -20,7 +20,7 @@ export interface Candidate {
     /** The service, if the command does nothing but start it. */
     readonly starts?: string
   }
-  /** Only a prediction needs it, so the answer of an agent lacks it. */
+  /** Only the simulation needs it, so the answer of an agent lacks it. */
   readonly conduct?: Conduct
 }
 
@@ -51,7 +51,7 @@ export interface Conduct {
   readonly switches: readonly Switch[]
   /** The line of preempt_delay. */
   readonly delayMark?: Mark
-  /** Keywords that change its elections in a way that predictions do not know. */
+  /** Keywords that change its elections in a way that the simulation does not know. */
   readonly unmodelled: readonly string[]
 }
 

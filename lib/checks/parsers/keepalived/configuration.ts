@@ -113,7 +113,7 @@ export const candidate = z.object({
     .optional(),
 })
 
-/** Only predictions need these keys. They are absent before 0.10.0, and if the description would be too long. */
+/** Only the simulation needs these keys. They are absent before 0.10.0, and if the description would be too long. */
 export const elections = {
   global: z.object({
     delays: z.object({ startup: seconds.optional(), afterBoot: seconds.optional() }).optional(),

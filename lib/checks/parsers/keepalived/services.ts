@@ -1,6 +1,6 @@
 import { parseAddress } from '#core/address.ts'
 import type { Protocol, Service } from '#core/service.ts'
-import type { DescribedModel, DescribedVirtualServer, OtherServer } from './configuration.ts'
+import type { DescribedModel, DescribedVirtualServer } from './configuration.ts'
 import type { Model, SyncDaemon } from './model.ts'
 import { fromBits, toBits } from './values/address.ts'
 
@@ -24,15 +24,6 @@ export function* servicesOf({ targets, protocol }: Fronts): Generator<Service> {
       yield { kind: 'address', protocol, family, address: fromBits(bits, family), port }
     }
   }
-}
-
-/** All virtual servers of a director, whoever provides them. */
-export function listAllServers({
-  virtualServers,
-  otherServers,
-}: Pick<DescribedModel, 'virtualServers' | 'otherServers'>): readonly (DescribedVirtualServer &
-  Partial<OtherServer>)[] {
-  return otherServers === undefined ? virtualServers : [...virtualServers, ...otherServers]
 }
 
 /** The checks look at so many services. A range may contain millions. */

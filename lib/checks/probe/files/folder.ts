@@ -1,4 +1,4 @@
-import { type Dir, opendirSync, realpathSync } from 'node:fs'
+import { type Dir, opendirSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { codeOf, quote, quoteWord } from '@lvs/plugin/text'
 import { look } from '#core/action.ts'
@@ -46,13 +46,4 @@ function readName(folder: Dir): string | undefined {
 export function listParents(absolute: string): string[] {
   const parent = dirname(absolute)
   return parent === absolute ? [] : [...listParents(parent), parent]
-}
-
-/** The path without symbolic links, or the given one if it cannot be followed. */
-export function findRealPath(path: string): string {
-  try {
-    return realpathSync(path)
-  } catch {
-    return path
-  }
 }

@@ -4,8 +4,8 @@ import { storeGap } from '@lvs/plugin/runner'
 import { formatSize } from '@lvs/plugin/text'
 import { type Noting, noteGap } from '../gaps.ts'
 import { type Failure, failure, type Outcome } from '../outcome.ts'
-import type { Area, ListedFile, Store } from './store.ts'
-import { type Declaration, type FileKind, type Shape, storedFiles } from './stored-files.ts'
+import type { Area, Store } from './store.ts'
+import type { Declaration, Shape } from './stored-files.ts'
 
 export interface Storing extends Noting {
   readonly store: Store
@@ -16,20 +16,20 @@ export interface Parser<Value> {
   parse(content: unknown): Value
 }
 
-export type KindWith<Schema> = {
-  [Kind in FileKind]: (typeof storedFiles)[Kind]['schema'] extends Schema ? Kind : never
-}[FileKind]
-
-export function openStored(kind: KindWith<'text'>, key: string, probes: Storing): StoredFile<string>
-export function openStored<Value>(kind: KindWith<object>, key: string, probes: Storing): StoredFile<Value>
+export function openStored(kind: Declaration<'text'>, key: string, probes: Storing): StoredFile<string>
 export function openStored<Value>(
-  kind: KindWith<'wire'>,
+  kind: Declaration<Shape & object>,
+  key: string,
+  probes: Storing,
+): StoredFile<Value>
+export function openStored<Value>(
+  kind: Declaration<'wire'>,
   key: string,
   probes: Storing,
   parser: Parser<Value>,
 ): StoredFile<Value>
 export function openStored(
-  kind: FileKind,
+  kind: Declaration,
   key: string,
   probes: Storing,
   parser?: Parser<unknown>,
@@ -37,19 +37,8 @@ export function openStored(
   return new StoredFile(kind, key, probes, parser)
 }
 
-/** Lists the files whose keys begin like this. Each `name` is a key for openStored(). */
-export async function listKeys(
-  kind: 'history' | 'pager',
-  start: string,
-  probes: Storing,
-): Promise<ListedFile[]> {
-  const prefix: string = nameFile(kind, '')
-  const files = await probes.store.list(prefix + start, problem => noteGap(storeGap, problem, probes))
-  return files.map(each => ({ ...each, name: each.name.slice(prefix.length) }))
-}
-
-export function nameFile(kind: FileKind, key: string): string {
-  return storedFiles[kind].name.replace('*', () => key)
+export function nameFile(kind: Declaration, key: string): string {
+  return kind.name.replace('*', () => key)
 }
 
 export class StoredFile<Value> {
@@ -63,8 +52,8 @@ export class StoredFile<Value> {
   readonly #probes: Storing
   readonly #parser: Parser<Value> | undefined
 
-  constructor(kind: FileKind, key: string, probes: Storing, parser?: Parser<Value>) {
-    this.#declared = storedFiles[kind]
+  constructor(kind: Declaration, key: string, probes: Storing, parser?: Parser<Value>) {
+    this.#declared = kind
     this.#name = nameFile(kind, key)
     this.#probes = probes
     this.#parser = parser

@@ -2,6 +2,7 @@
 
 import type { Deadline } from '@lvs/plugin'
 import { openStored } from '../files/stored-file.ts'
+import { storedFiles } from '../files/stored-files.ts'
 import type { Probes } from '../probes.ts'
 import { readUptime } from './processes.ts'
 
@@ -40,7 +41,11 @@ export async function findRises(
   // Each network namespace has its own counters.
   const namespace = await probes.describeFile('/proc/self/ns/net')
   if (!namespace.ok) return new Map()
-  const file = openStored<readonly Stored[]>('counters', `${prefix}-${namespace.value.inode}`, probes)
+  const file = openStored<readonly Stored[]>(
+    storedFiles.counters,
+    `${prefix}-${namespace.value.inode}`,
+    probes,
+  )
   const counters: ReadonlyMap<string, number> = await read()
   const earlier: readonly Stored[] = (await file.load()) ?? []
   const now: number = deadline.today()

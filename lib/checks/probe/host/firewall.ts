@@ -1,9 +1,7 @@
 import type { Deadline } from '@lvs/plugin'
 import { joinWords, quote } from '@lvs/plugin/text'
-import { fix } from '#core/action.ts'
 import { dropUnread, hasQueues, parseQueues } from '#parsers/firewall/queues.ts'
 import type { Ruleset } from '#parsers/firewall/ruleset.ts'
-import { noteGap } from '../gaps.ts'
 import { type Failure, failure, type Outcome, success, valueIfOk } from '../outcome.ts'
 import { type Asking, lookAtOutput } from './filter-program.ts'
 import type { FirewallReading } from './firewall-reading.ts'
@@ -14,19 +12,6 @@ import { readModules } from './modules.ts'
 import { completeNft, type Listing, listNft } from './nft.ts'
 import { readTextFile } from './text-file.ts'
 import { readTcFilters } from './traffic-control.ts'
-
-/** Whether this user can read the rules of packet filters: CAP_NET_ADMIN is bit 12 of CapEff. */
-export async function mayAdminister(probes: Asking): Promise<boolean> {
-  if (probes.door !== undefined) return true
-  const status = await readTextFile('/proc/self/status', 65_536, probes)
-  const [, digits] = /^CapEff:\s*([0-9a-f]+)\n/m.exec(valueIfOk(status) ?? '') ?? []
-  if (digits !== undefined) return (BigInt(`0x${digits}`) & 0x1000n) !== 0n
-  if (status.ok || status.kind !== 'missing') {
-    const text = '/proc/self/status does not show whether this user may read it'
-    noteGap('the packet filter', failure('malformed', text, [fix('Use --firewall')]), probes)
-  }
-  return false
-}
 
 /**
  * All rules, from nft, iptables, tc and IPsec. A program runs only if the kernel already has its tables, because root would load the

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path'
 import { openStored, type StoredFile, type Storing } from '../files/stored-file.ts'
+import { storedFiles } from '../files/stored-files.ts'
 import { valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import type { Manager } from './keepalived-manager.ts'
@@ -35,7 +36,7 @@ interface Stored extends Partial<Known> {
 function openFile({ config, configId, pidFile }: ConfigRequest, probes: Storing): StoredFile<Stored> {
   const parts = [config === undefined ? 'this-host' : resolve(config), configId, pidFile]
   return openStored<Stored>(
-    'keepalived',
+    storedFiles.keepalived,
     encodeURIComponent(parts.filter(Boolean).join(' ')).slice(-200),
     probes,
   )

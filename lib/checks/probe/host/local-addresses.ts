@@ -7,9 +7,6 @@ import { readKernelFile, understandFile } from './sources.ts'
 
 const limit = 16 * 1024 * 1024
 
-/** Each check of a VIP looks in these files whether this host has it. Checks that start within so many milliseconds share one look. */
-export const sharedRoutes = { files: ['/proc/net/fib_trie', '/proc/net/ipv6_route'], ms: 100 }
-
 /**
  * The addresses of a network namespace: IPv4 from its local routing table, IPv6 from its list of addresses. Every user may
  * read both.

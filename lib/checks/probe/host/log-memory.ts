@@ -7,6 +7,7 @@ import type { LogLine, LogReading } from '#parsers/log/event.ts'
 import { stateLine } from '#parsers/log/state-lines.ts'
 import { admitLine } from '#parsers/log/troubles.ts'
 import { openStored, type Storing } from '../files/stored-file.ts'
+import { storedFiles } from '../files/stored-files.ts'
 import type { Keepalived } from './keepalived-process.ts'
 
 interface Stored {
@@ -36,7 +37,7 @@ export async function addDeletedLines(
   now: number,
   probes: Storing,
 ): Promise<LogReading> {
-  const file = openStored<Stored>('logLines', makeKey(running), probes)
+  const file = openStored<Stored>(storedFiles.logLines, makeKey(running), probes)
   const run = `${running.parent.pid} ${running.parent.started}`
   const stored = await file.load()
   const isUnbroken = stored?.run === run && stored.until >= (journal.completeSince ?? now)

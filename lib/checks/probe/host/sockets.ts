@@ -1,11 +1,9 @@
 import type { Deadline } from '@lvs/plugin'
 import { look } from '#core/action.ts'
-import { unique } from '#core/lists.ts'
 import { formats } from '#parsers/host/formats.ts'
 import {
   type AnsweredConnection,
   parseAnswered,
-  parseEstablished,
   parseOpenSockets,
   parseProcSockets,
   parseSctpEndpoints,
@@ -13,7 +11,6 @@ import {
 import type { Socket } from '#parsers/host/socket.ts'
 import { type Failure, failure, type Outcome, success, valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
-import { readKernelCounters } from './kernel-counters.ts'
 import { readOutput } from './program-output.ts'
 import { askProgram, readKernelFile } from './sources.ts'
 import { parseTextFile } from './text-file.ts'
@@ -104,26 +101,4 @@ export async function readAnswered({ readFile }: Asking): Promise<AnsweredConnec
   // A kernel without IPv6 does not have the second file.
   if (!four?.ok || (six?.ok === false && six.kind !== 'missing')) return undefined
   return [four, six].flatMap(each => (each?.ok ? parseAnswered(each.value.toString()) : []))
-}
-
-/** Of the whole host. With more, counting them would cost more than all checks together. */
-const mostConnections = 20_000
-
-/**
- * The established connections of the services on these TCP ports, by formatService(). undefined if the host has too many, or
- * if ss fails. The kernel skips the connections of other ports.
- */
-export async function countConnections(
-  ports: readonly number[],
-  probes: Asking,
-  deadline: Deadline,
-): Promise<ReadonlyMap<string, number> | undefined> {
-  const all = (await readKernelCounters(['snmp'], probes)).get('CurrEstab')
-  if (all === undefined || all > mostConnections) return undefined
-  const filter: string = unique(ports)
-    .map(port => `sport = :${port}`)
-    .join(' or ')
-  const words: string[] = ['ss', '-Htn', 'state', 'established', filter]
-  const output = await askProgram(words, formats.established, { command: probes.command }, deadline)
-  return output.ok ? parseEstablished(output.value) : undefined
 }

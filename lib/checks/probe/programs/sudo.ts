@@ -108,7 +108,7 @@ function refuse(stderr: string = needsPassword): CommandOutcome {
 }
 
 function openAnswers(): StoredFile<Answers> {
-  return openStored<Answers>('sudo', `${findOwnId()}`, { store: diskStore })
+  return openStored<Answers>(storedFiles.sudo, `${findOwnId()}`, { store: diskStore })
 }
 
 async function loadAnswers(file: StoredFile<Answers>): Promise<Answers> {

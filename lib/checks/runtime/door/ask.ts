@@ -1,15 +1,16 @@
 /** One request to the door. It needs no check, so that `lvs-checks ssh-command` can start without them. */
+
 import { statSync } from 'node:fs'
 import { connect } from 'node:net'
-import { type Deadline, raceDeadline, remaining } from '@lvs/plugin'
-import type { Result } from '@lvs/plugin/runner'
+import { type Deadline, raceDeadline, remaining, type Signal } from '@lvs/plugin'
+import { type Result, startDeadline } from '@lvs/plugin/runner'
 import { codeOf, quoteWord } from '@lvs/plugin/text'
 import { fix, type Hint, look } from '#core/action.ts'
 import { doorRefusal, locateDoor, progress } from '#core/door.ts'
 import { type Failure, failure, type Outcome, success } from '#probe/outcome.ts'
 import { pause } from '#probe/pause.ts'
 import { explainSystemError } from '#probe/system-error.ts'
-import { type DoorUser, hasSystemd, nameDoor } from './settings.ts'
+import { type DoorUser, findOwnUser, hasSystemd, nameDoor } from './settings.ts'
 
 /** What a caller sends to the reader, as JSON. */
 export interface DoorRequest {
@@ -27,6 +28,15 @@ export interface DoorRequest {
   readonly readsProgress?: boolean
 }
 
+/** A call for which the door has given no result. */
+export interface Unanswered {
+  readonly problem: Failure
+  /** How long the caller has waited. */
+  readonly seconds: number
+  /** The caller has answered earlier calls. */
+  readonly hasStayed?: boolean
+}
+
 /** Seconds beside -t: the reader must start, and a check ends a second after its limit. */
 export const spareSeconds: number = 5
 /** Milliseconds before each further try. systemd starts a keeper again after a second. */
@@ -38,6 +48,19 @@ const startMs: number = process.uptime() * 1000
 
 export function identifyNetwork(): number | undefined {
   return statSync('/proc/self/ns/net', { throwIfNoEntry: false })?.ino
+}
+
+/** Asks the door of this user, from this network namespace. `seconds` is the -t of the check. */
+export async function callDoor(
+  request: DoorRequest,
+  seconds: number,
+  signal: Signal,
+): Promise<Result | Unanswered> {
+  const deadline = startDeadline(seconds + spareSeconds, signal)
+  const answer = await askDoor(findOwnUser(), { ...request, network: identifyNetwork() }, deadline).finally(
+    () => deadline.stop(),
+  )
+  return answer.ok ? answer.value : { problem: answer, seconds: deadline.elapsed() / 1000 }
 }
 
 /**

@@ -10,7 +10,6 @@ import {
   renderLine,
   run,
   runCall,
-  startDeadline,
   withoutReason,
 } from '@lvs/plugin/runner'
 import { quote } from '@lvs/plugin/text'
@@ -19,19 +18,9 @@ import { explainChangeable } from '#probe/distrust.ts'
 import { type Failure, failure } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { Check, Surroundings } from '../check.ts'
-import { askDoor, type DoorRequest, identifyNetwork, spareSeconds } from './ask.ts'
+import { callDoor, type Unanswered } from './ask.ts'
 import { listUnallowed } from './options.ts'
 import { reportDoor } from './result.ts'
-import { findOwnUser } from './settings.ts'
-
-/** A call for which the door has given no result. */
-export interface Unanswered {
-  readonly problem: Failure
-  /** How long the caller has waited. */
-  readonly seconds: number
-  /** The caller has answered earlier calls. */
-  readonly hasStayed?: boolean
-}
 
 /** A file of options may contain any -t. */
 const longestSeconds: number = 3_600
@@ -59,20 +48,9 @@ export async function runBehindDoor(
     return runWithoutDoor(check, argv, signal, surroundings, { problem, seconds: 0 })
   }
   const seconds: number = call.values['extra-opts'].length > 0 ? longestSeconds : call.values.timeout
-  const deadline = startDeadline(seconds + spareSeconds, signal)
-  const request: DoorRequest = {
-    words: [check.name, ...argv],
-    colour,
-    isTerminal,
-    isNrpe: probes.environment('NRPE_PROGRAMVERSION').ok,
-    network: identifyNetwork(),
-  }
-  const answer = await askDoor(findOwnUser(), request, deadline).finally(() => deadline.stop())
-  if (answer.ok) return answer.value
-  return runWithoutDoor(check, argv, signal, surroundings, {
-    problem: answer,
-    seconds: deadline.elapsed() / 1000,
-  })
+  const isNrpe: boolean = probes.environment('NRPE_PROGRAMVERSION').ok
+  const answer = await callDoor({ words: [check.name, ...argv], colour, isTerminal, isNrpe }, seconds, signal)
+  return 'problem' in answer ? runWithoutDoor(check, argv, signal, surroundings, answer) : answer
 }
 
 /** Runs a check with the rights of this user, in the time that the door has left. */

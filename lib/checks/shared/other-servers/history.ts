@@ -9,6 +9,7 @@ import { formatService } from '#core/service.ts'
 import { parseTable } from '#parsers/ipvs/parse-table.ts'
 import type { TableServer, TableService } from '#parsers/ipvs/table.ts'
 import { openStored, type StoredFile } from '#probe/files/stored-file.ts'
+import { storedFiles } from '#probe/files/stored-files.ts'
 import type { Probes } from '#probe/probes.ts'
 import { nameTarget, putServer } from '../ipvs-commands.ts'
 import { selectUnused } from './use.ts'
@@ -65,7 +66,7 @@ export async function followEntries(
   { now, select = all => all, learns = true }: Following,
   probes: Probes,
 ): Promise<KnownEntry[]> {
-  const file: StoredFile<string> = openStored('ipvsEntries', '', probes)
+  const file: StoredFile<string> = openStored(storedFiles.ipvsEntries, '', probes)
   const earlier: KnownEntry[] = await loadEntries(file)
   const isFresh = ({ seen }: { readonly seen: number }): boolean => file.isFresh(seen, now)
   const known = new Map(select(earlier.filter(isFresh)).map(each => [keyOf(each), each]))

@@ -3,6 +3,7 @@ import { formatCount } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import { limits } from '#core/limits.ts'
 import { type Noting, noteGap } from '#probe/gaps.ts'
+import { mayAdminister } from '#probe/host/capabilities.ts'
 import type { FirewallReading } from '#probe/host/firewall-reading.ts'
 import { failure } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
@@ -14,7 +15,7 @@ export const fewClients = 10
 
 /** Without the right to ask, sudo would log a complaint at every run. */
 export async function mayReadPacketFilter(isWanted: boolean, probes: Probes): Promise<boolean> {
-  if (isWanted || (await (await import('#probe/host/firewall.ts')).mayAdminister(probes))) return true
+  if (isWanted || (await mayAdminister(probes))) return true
   // If its door fails, the way out is to repair that.
   const isLost: boolean = probes.whyNoDoor !== undefined && probes.whyNoDoor.kind !== 'denied'
   noteGap('the packet filter', isLost ? { ...notAsked, hint: [] } : notAsked, probes)

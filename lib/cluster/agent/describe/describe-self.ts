@@ -1,6 +1,5 @@
 import { resolve } from 'node:path'
-import { listEntrances, listProxiedPorts } from '@lvs/checks/balancers'
-import { addressesOf, fix, isOfLoopback, look, networkOf, undefinedIfEmpty, vipsOf } from '@lvs/checks/core'
+import { addressesOf, fix, isOfLoopback, look, networkOf, vipsOf } from '@lvs/checks/core'
 import { type DirectorOptions, directorOptions } from '@lvs/checks/options'
 import {
   type ConfigFiles,
@@ -33,6 +32,8 @@ import { kernelTable, lacksKeepalived, noKeepalived } from '@lvs/checks/shared'
 import type { Deadline } from '@lvs/plugin'
 import { quoteWord, splitWords } from '@lvs/plugin/text'
 import { listWithoutDefault } from '#balancers/proxy/defaults.ts'
+import { listEntrances, listProxiedPorts } from '#balancers/proxy/entrances.ts'
+import { undefinedIfEmpty } from '#core/lists.ts'
 import { mostListed } from '#wire/description/most-listed.ts'
 import { parseCall } from '../parse-call.ts'
 import { findLoad } from './load.ts'

@@ -1,4 +1,3 @@
-import { undefinedIfEmpty } from '@lvs/checks/core'
 import { compare } from '@lvs/checks/helpers'
 import { type OtherServer, toVirtualServer } from '@lvs/checks/parsers'
 import type { Probes } from '@lvs/checks/probe'
@@ -10,6 +9,7 @@ import {
   kernelTable,
 } from '@lvs/checks/shared'
 import type { Deadline } from '@lvs/plugin'
+import { undefinedIfEmpty } from '#core/lists.ts'
 
 const recentMs: number = 3_600_000
 

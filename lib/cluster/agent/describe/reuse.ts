@@ -1,7 +1,8 @@
 /** A director sends its description in each look, but it seldom changes. To write it needs the schemas, and the compression. */
 
-import { openStored, type Storing, storedFiles } from '@lvs/checks/probe'
+import { openStored, type Storing } from '@lvs/checks/probe'
 import { version } from '@lvs/checks/runtime'
+import { clusterFiles } from '#probe/stored-files.ts'
 import type { Self } from './write-self.ts'
 
 /**
@@ -17,14 +18,14 @@ export async function reuseDescription(
   const { read: _, sources, ...aboutFiles } = files ?? {}
   const parts = [
     version,
-    Math.floor(now / storedFiles.ownDescription.lifetime),
+    Math.floor(now / clusterFiles.ownDescription.lifetime),
     host,
     aboutFiles,
     sources?.main,
     [...(sources?.includes ?? [])],
   ]
   const head: string = `${makeFingerprint(JSON.stringify(parts))} `
-  const file = openStored('ownDescription', '', probes)
+  const file = openStored(clusterFiles.ownDescription, '', probes)
   const stored: string | undefined = await file.load()
   if (stored?.startsWith(head) && stored.endsWith('\n')) return stored.slice(head.length)
   const description: string = await write()

@@ -1,7 +1,7 @@
 /** The settings of this host, from what its checks have read. */
 
 import { type FoundProxy, findProxies } from '@lvs/checks/balancers'
-import { markTime, rulesFiles, type Setting } from '@lvs/checks/core'
+import { rulesFiles, type Setting } from '@lvs/checks/core'
 import type { DirectorFacts, DriftFacts } from '@lvs/checks/facts'
 import { findLoaded, listLoads } from '@lvs/checks/helpers'
 import type { DirectorOptions } from '@lvs/checks/options'
@@ -16,6 +16,7 @@ import {
   valueIfOk,
 } from '@lvs/checks/probe'
 import { listTableSettings } from '#balancers/ipvs/settings.ts'
+import { markTime } from '#core/setting-values.ts'
 import { listKeepalivedSettings } from '#parsers/settings/keepalived.ts'
 import { parseLimitSettings } from '#parsers/settings/limits.ts'
 import type { Section } from '#wire/settings/schema.ts'

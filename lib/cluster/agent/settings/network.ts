@@ -1,6 +1,6 @@
 /** The settings of the network of this host. */
 
-import { limits, networkOf, type Setting, unique } from '@lvs/checks/core'
+import { networkOf, type Setting, unique } from '@lvs/checks/core'
 import { type Fields, formats, objectsIn, parseObjects, textIn, textsIn } from '@lvs/checks/parsers'
 import {
   askIp,
@@ -13,6 +13,7 @@ import {
 } from '@lvs/checks/probe'
 import { explainUnread } from '@lvs/checks/shared'
 import { formatCount } from '@lvs/plugin/text'
+import { clusterLimits } from '#core/limits.ts'
 import { listFilterSettings } from '#parsers/settings/filter.ts'
 import {
   fleetingLink,
@@ -46,7 +47,7 @@ export async function gatherNetwork({ firewall }: Readings, context: Context): P
       ? makeSection(
           'routes',
           'route',
-          failure('malformed', `the limit is ${formatCount(limits.comparedRoutes)} routes`),
+          failure('malformed', `the limit is ${formatCount(clusterLimits.comparedRoutes)} routes`),
         )
       : ask('routes', 'route show table all', text => parseRouteSettings(text, networks)),
     ask('routing rules', '-4 rule show', text => parseRuleSettings(text, 'routing rule')),
@@ -74,7 +75,7 @@ const bytesOfRoute: number = 128
 
 /** For the table of a router of the Internet, ip would need seconds in each look. */
 async function hasManyRoutes({ probes }: Context): Promise<boolean> {
-  const bytes: number = (limits.comparedRoutes + 2) * bytesOfRoute
+  const bytes: number = (clusterLimits.comparedRoutes + 2) * bytesOfRoute
   const start = await readKernelFileStart('/proc/net/route', bytes, formats.routes4, probes)
   return start.ok && start.value.length > bytes - bytesOfRoute
 }
@@ -102,21 +103,21 @@ export async function gatherSysctls(
   const names: string[] = links.flatMap(({ ifname, flags }) =>
     textsIn(flags).includes('UP') ? `${ifname}` : [],
   )
-  const values = (await probes.readSysctls?.(names.slice(0, limits.linksWithSysctls), usesIpv6)) ?? []
+  const values = (await probes.readSysctls?.(names.slice(0, clusterLimits.linksWithSysctls), usesIpv6)) ?? []
   const settings: Setting[] = [...values].map(([name, value]) => ({
     name,
     value,
     isOwn: ofMemory.test(name),
     isOptional: true,
   }))
-  const excess: Failure = failure('malformed', `the limit is ${limits.linksWithSysctls} interfaces`)
+  const excess: Failure = failure('malformed', `the limit is ${clusterLimits.linksWithSysctls} interfaces`)
   return [
     makeSection(
       'sysctls',
       'sysctl',
       settings.length > 0 ? settings : failure('missing', 'cannot read /proc/sys/net'),
     ),
-    ...(names.length > limits.linksWithSysctls
+    ...(names.length > clusterLimits.linksWithSysctls
       ? [makeSection('sysctls of further interfaces', 'sysctl', excess)]
       : []),
   ]

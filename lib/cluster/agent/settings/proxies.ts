@@ -11,9 +11,10 @@ import {
   readConfig,
   splitAddress,
 } from '@lvs/checks/balancers'
-import { limits, markTime, parseAddress, type Setting, unique } from '@lvs/checks/core'
+import { limits, parseAddress, type Setting, unique } from '@lvs/checks/core'
 import type { Outcome } from '@lvs/checks/probe'
 import { type Deadline, withinSeconds } from '@lvs/plugin'
+import { markTime } from '#core/setting-values.ts'
 import type { Section } from '#wire/settings/schema.ts'
 import { addLoaded, type Load, makeSection, type OwnContext, openOwnSettings } from './section.ts'
 

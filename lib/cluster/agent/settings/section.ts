@@ -1,7 +1,9 @@
-import { checksum, limits, type Setting, type SettingKind } from '@lvs/checks/core'
+import { checksum, type Setting, type SettingKind } from '@lvs/checks/core'
 import { type Failure, openStored, type StoredFile } from '@lvs/checks/probe'
 import { version } from '@lvs/checks/runtime'
 import { formatCount, formatSize, shorten } from '@lvs/plugin/text'
+import { clusterLimits } from '#core/limits.ts'
+import { clusterFiles } from '#probe/stored-files.ts'
 import { packSettings } from '#wire/settings/pack.ts'
 import type { Section } from '#wire/settings/schema.ts'
 import type { Context } from '../run-check.ts'
@@ -18,7 +20,7 @@ export function makeSection(
 ): Section {
   if ('ok' in settings) return { name, kind, gap: shorten(settings.text, 300) }
   const used: string | undefined = packSettings(settings)
-  const limit: string = `${formatCount(limits.settings)} settings or ${formatSize(limits.unpackedSettings)}`
+  const limit: string = `${formatCount(clusterLimits.settings)} settings or ${formatSize(clusterLimits.unpackedSettings)}`
   return used === undefined ? { name, kind, gap: `they exceed the limit of ${limit}` } : { name, kind, used }
 }
 
@@ -50,5 +52,5 @@ export async function addLoaded(present: Section, load: Load, context: OwnContex
 
 /** Containers may share a store, and another version may describe the same files in other words. */
 export function openOwnSettings(subject: string, { host, probes }: OwnContext): StoredFile<string> {
-  return openStored('ownSettings', checksum(`${host} ${version} ${subject}`).toString(16), probes)
+  return openStored(clusterFiles.ownSettings, checksum(`${host} ${version} ${subject}`).toString(16), probes)
 }

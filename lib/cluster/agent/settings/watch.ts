@@ -1,4 +1,5 @@
 import { openStored, type StoredFile, type Storing, waitAtMost } from '@lvs/checks/probe'
+import { clusterFiles } from '#probe/stored-files.ts'
 import type { HostPast, Section } from '#wire/settings/schema.ts'
 import { type Checked, type Context, secondsLeft } from '../run-check.ts'
 import { gatherSettings } from './gather.ts'
@@ -39,7 +40,10 @@ function isOfHost({ report: { check }, options }: Checked): boolean {
 
 /** The last settings that the agent has sent, and those before their last change: an answer may get lost. */
 export function openSent(probes: Storing): [last: StoredFile<string>, before: StoredFile<string>] {
-  return [openStored('ownSettings', 'sent', probes), openStored('ownSettings', 'sent-before', probes)]
+  return [
+    openStored(clusterFiles.ownSettings, 'sent', probes),
+    openStored(clusterFiles.ownSettings, 'sent-before', probes),
+  ]
 }
 
 /** A change may cut this host off. `lvs-checks status` on its console then compares it with these files. */

@@ -3,16 +3,14 @@
 import {
   continueTraffic,
   fewestFailures,
-  listByServer,
   recallTraffic,
-  type ServerTraffic,
   type Stretch,
-  scaleTraffic,
   type Traffic,
 } from '@lvs/checks/balancers'
 import { type Connection, findTimes, type TableService } from '@lvs/checks/parsers'
 import { type Probes, pause } from '@lvs/checks/probe'
 import { type Deadline, remaining } from '@lvs/plugin'
+import { listByServer, type ServerTraffic, scaleTraffic } from '../traffic/select.ts'
 import { countConnections, isUnanswered } from './counts.ts'
 import { type PoolEntries, sortEntries } from './entries.ts'
 import { findCutOff, type UsualRate } from './handshakes.ts'

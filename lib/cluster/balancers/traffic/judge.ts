@@ -11,7 +11,6 @@ import {
   medianShare,
   type Pool,
   type Server,
-  scaleTraffic,
   shareOf,
   slowMs,
   type Traffic,
@@ -20,6 +19,7 @@ import {
   usualLimit,
 } from '@lvs/checks/balancers'
 import { compareDenials, compareFailures, compareTimes, type Member } from './outliers.ts'
+import { scaleTraffic } from './select.ts'
 import { factors, fewest, type Verdict } from './verdict.ts'
 
 /** What the site file can set. */

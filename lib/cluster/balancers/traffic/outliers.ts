@@ -5,12 +5,13 @@ import {
   findHarm,
   type Harm,
   joinTraffic,
+  type PastStretch,
   type Server,
   type Stretch,
+  selectPast,
   shareOf,
   slowMs,
   sumPresent,
-  sumRecent,
   sumStretches,
   type Traffic,
   usualLimit,
@@ -154,4 +155,13 @@ function describeOutliers(
     proof: sumWhole(outliers.map(({ seen }) => seen.proof)),
   }
   return { kind, source: whole.source, harm, outliers, siblings }
+}
+
+/** Sums the failures of the last so many seconds. */
+export function sumRecent(traffic: Traffic, seconds: number): Window {
+  const past: readonly PastStretch[] = selectPast(traffic)
+  if (past === traffic.stretches) return sumPresent(traffic, seconds)
+  // The stretch of a single line has no length.
+  const own: PastStretch[] = past.filter(each => each.age < seconds + (each.visitors ? 1 : 0))
+  return { ...sumStretches(own), visitors: own.at(-1)?.visitors }
 }

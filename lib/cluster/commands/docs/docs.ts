@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { reportUnknown } from '@lvs/checks/runtime'
 import { exitCodes } from '@lvs/plugin'
 import type { Result } from '@lvs/plugin/runner'
 import { quote } from '@lvs/plugin/text'
+import { reportUnknown } from '#core/command.ts'
 
 /** The places of the manual, by the way of installing. The nearest one belongs to this version of the program. */
 function listManualFolders(program: string): string[] {

@@ -4,10 +4,8 @@ import { Socket } from 'node:net'
 import { findOutputLimit, fix, limits } from '@lvs/checks/core'
 import type { ConfigFiles } from '@lvs/checks/parsers'
 import {
-  askFairly,
   type CommandOutcome,
   describeFile,
-  doubts,
   explainChangeable,
   explainForeignLink,
   explainSystemError,
@@ -22,7 +20,7 @@ import {
   type Probes,
   success,
 } from '@lvs/checks/probe'
-import { spareSeconds } from '@lvs/checks/runtime'
+import { makePing, spareSeconds } from '@lvs/checks/runtime'
 import type { Deadline, Signal } from '@lvs/plugin'
 import { formatSize, quote, quoteWord } from '@lvs/plugin/text'
 import { findRights } from './fixed-commands.ts'
@@ -70,12 +68,7 @@ export function makeReaderProbes(own: Probes, decline: (problem: Failure) => nev
       },
     },
     command,
-    ping: (request, deadline) =>
-      askFairly(
-        deadline,
-        async () => (await import('@lvs/checks/lazy/ping')).ping(request, deadline, command),
-        doubts.ping,
-      ),
+    ping: makePing(command),
     statistics: (place, deadline) =>
       place.address.startsWith('/')
         ? askStatistics(place.address, ask, deadline)

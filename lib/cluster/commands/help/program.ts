@@ -1,7 +1,8 @@
-import { type Check, reportUnknown, version } from '@lvs/checks/runtime'
+import { type Check, version } from '@lvs/checks/runtime'
 import { exitCodes } from '@lvs/plugin'
 import { columns, type Result } from '@lvs/plugin/runner'
 import { quote } from '@lvs/plugin/text'
+import { reportUnknown } from '#core/command.ts'
 
 /** Describes `lvs-checks` itself: its checks and how to call them. Exits with 3, because nothing was checked. */
 export function describeProgram(word: string | undefined, checks: readonly Check[]): Result {

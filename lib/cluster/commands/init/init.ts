@@ -1,7 +1,6 @@
 import { basename, dirname, join } from 'node:path'
 import { fix } from '@lvs/checks/core'
 import type { Probes } from '@lvs/checks/probe'
-import { parseCommand } from '@lvs/checks/runtime'
 import { type Deadline, exitCodes, type Signal } from '@lvs/plugin'
 import {
   asksFor,
@@ -13,6 +12,7 @@ import {
 } from '@lvs/plugin/runner'
 import { clean, quote, quoteWord, spellAction } from '@lvs/plugin/text'
 import type { Context, Loaders } from '#agent/run-check.ts'
+import { parseCommand } from '#core/command.ts'
 import { findCluster } from '#look/find-cluster.ts'
 import type { Surveying } from '#look/survey.ts'
 import { validateClusterName } from '#site/file/read-cluster.ts'

@@ -1,8 +1,9 @@
 import { Resolver } from 'node:dns/promises'
 import { familyOf, parseAddress } from '@lvs/checks/core'
-import { readTextFile, runInTurns } from '@lvs/checks/probe'
+import { readTextFile } from '@lvs/checks/probe'
 import { type Deadline, raceDeadline, withinSeconds } from '@lvs/plugin'
 import type { Context } from '#agent/run-check.ts'
+import { runInTurns } from '#probe/concurrency.ts'
 import type { RealServerHost } from '#site/plan/hosts.ts'
 import type { SiteEntry } from './entry.ts'
 

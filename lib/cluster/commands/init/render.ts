@@ -1,7 +1,7 @@
 import { dirname, resolve } from 'node:path'
-import { namesOf } from '@lvs/checks/core'
 import { renderLine } from '@lvs/plugin/runner'
 import { clean, count, joinWords, quoteWord } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
 import { flow } from '#site/plan/advice.ts'
 import { type Draft, mostEntries } from './draft.ts'
 import type { SiteEntry } from './entry.ts'

@@ -1,7 +1,7 @@
 import { formatEndpoint, parseEndpoint } from '@lvs/checks/core'
-import { runInTurns } from '@lvs/checks/probe'
 import type { Context } from '#agent/run-check.ts'
 import type { WithoutDefault } from '#balancers/proxy/defaults.ts'
+import { runInTurns } from '#probe/concurrency.ts'
 import type { VirtualService } from '#site/file/directors.ts'
 import type { SiteOptions, SiteService } from '#site/file/site.ts'
 import type { LocalPort } from '#site/plan/listeners.ts'

@@ -1,7 +1,8 @@
 /** The pools of a proxy that have neither a server nor a client. */
 
-import { hasServer, type Pool, showsUse } from '@lvs/checks/balancers'
+import { hasServer, type Pool } from '@lvs/checks/balancers'
 import { shortenKey } from '@lvs/checks/core'
+import { showsUse } from '#balancers/pool-use.ts'
 
 export interface UnusedPools {
   readonly certain: readonly string[]

@@ -1,10 +1,10 @@
 import { lstatSync, readlinkSync, renameSync, statSync, symlinkSync, unlinkSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
 import { explainSystemError } from '@lvs/checks/probe'
-import { reportUnknown } from '@lvs/checks/runtime'
 import { exitCodes } from '@lvs/plugin'
 import { type Result, renderLine } from '@lvs/plugin/runner'
 import { quote, quoteWord } from '@lvs/plugin/text'
+import { reportUnknown } from '#core/command.ts'
 import { listBarriers } from '../permissions/barrier.ts'
 
 const help: string = `lvs-checks install DIR - Make a link to this program for each check

@@ -2,11 +2,13 @@ import { mkdirSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { explainCommand, type Family, fix, look, systems } from '@lvs/checks/core'
 import { openStored } from '@lvs/checks/probe'
-import { type Check, parseCommand, type Surroundings } from '@lvs/checks/runtime'
+import type { Check, Surroundings } from '@lvs/checks/runtime'
 import { type Deadline, exitCodes, type Signal, state } from '@lvs/plugin'
 import { asksFor, type Result, renderText, startDeadline } from '@lvs/plugin/runner'
 import { advise, quote, quoteWords } from '@lvs/plugin/text'
+import { parseCommand } from '#core/command.ts'
 import { nameInCache } from '#look/last-known.ts'
+import { clusterFiles } from '#probe/stored-files.ts'
 import type { Finding } from '#rules/findings.ts'
 import type { Copy, DirectorSource } from '#site/file/directors.ts'
 import { readCluster } from '#site/file/read-cluster.ts'
@@ -187,7 +189,11 @@ async function makeObjects(
     return append(result, advice + describeSteps(plan, site, publication, systems[family], isNaemon))
   const system = monitoringSystems.find(each => each === format)
   if (system === undefined) return append(result, advice)
-  const file = openStored('objectsCommand', nameInCache(options, site.cluster, system), program.probes)
+  const file = openStored(
+    clusterFiles.objectsCommand,
+    nameInCache(options, site.cluster, system),
+    program.probes,
+  )
   await file.save(writeCommand(system, options, sources))
   const note: string = file.failure ? `note: alarms cannot show this command: ${file.failure.text}\n` : ''
   return append(result, advice + note)

@@ -1,6 +1,6 @@
 /** Settings that releases have read differently. The files that exist decide. Otherwise a note shows what applies. */
 
-import { namesOf } from '@lvs/checks/core'
+import { namesOf } from '#core/lists.ts'
 import type { Site } from '#site/file/site.ts'
 import type { Plan } from '#site/plan/plan.ts'
 import type { Format } from './files.ts'

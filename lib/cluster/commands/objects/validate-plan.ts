@@ -1,6 +1,6 @@
-import { parseCommand } from '@lvs/checks/runtime'
 import { commonOptions, validateCommon } from '@lvs/plugin/runner'
 import { advise, quote } from '@lvs/plugin/text'
+import { parseCommand } from '#core/command.ts'
 import type { Site } from '#site/file/site.ts'
 import { type Call, type Checks, checkOf, modeOf, optionWordsOf } from '#site/options/call.ts'
 import { Refusal } from '#site/options/refusal.ts'

@@ -1,5 +1,6 @@
 import { accessSync, type Stats, statSync } from 'node:fs'
-import { findRealPath, listParents } from '@lvs/checks/probe'
+import { listParents } from '@lvs/checks/probe'
+import { findRealPath } from '../real-path.ts'
 import type { Use } from './record.ts'
 
 /** What a user needs to use a file or folder: nothing to see it, if the folders above it are open. */

@@ -1,5 +1,4 @@
 import { findProgram, locateConfig, type Probes, readTextFile } from '@lvs/checks/probe'
-import { parseCommand } from '@lvs/checks/runtime'
 import { exitCodes, type Signal, type Values } from '@lvs/plugin'
 import {
   asksFor,
@@ -10,6 +9,7 @@ import {
   startDeadline,
 } from '@lvs/plugin/runner'
 import { findCalls, readNrpe } from '#agent/nrpe-calls.ts'
+import { parseCommand } from '#core/command.ts'
 import { setupUser } from '#site/file/ssh-login.ts'
 import { firewallReaders } from '#site/plan/firewall.ts'
 import { type AgentCall, type Loaders, readAgentCall } from '../ssh/allowed.ts'

@@ -1,8 +1,9 @@
 import { spawn, spawnSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { text } from 'node:stream/consumers'
-import { fix, type Hint, orElse, type TypedHost } from '@lvs/checks/core'
+import { fix, type Hint, orElse } from '@lvs/checks/core'
 import { quoteWords } from '@lvs/plugin/text'
+import type { TypedHost } from '#core/typed-host.ts'
 import { Refusal } from '#site/options/refusal.ts'
 import { collect, listLastLines, type Machine } from './root-shell.ts'
 

@@ -1,6 +1,7 @@
 /** The monitoring system does not read ~/.ssh/config of the administrator. So a new site file gets what it needs from there. */
 
-import { formatEndpoint, parseTypedHost, type TypedHost } from '@lvs/checks/core'
+import { formatEndpoint } from '@lvs/checks/core'
+import { parseTypedHost, type TypedHost } from '#core/typed-host.ts'
 import type { SshConfig } from '../init/ssh-config.ts'
 import type { Login } from './machines.ts'
 

@@ -1,7 +1,9 @@
-import { sshService, sshVariable } from '@lvs/checks/core'
-import { parseCommand, runWithBestSight, type Surroundings, type Unanswered } from '@lvs/checks/runtime'
+import { sshVariable } from '@lvs/checks/core'
+import { runWithBestSight, type Surroundings, type Unanswered } from '@lvs/checks/runtime'
 import { exitCodes, type Signal } from '@lvs/plugin'
 import { asksFor, type Result, renderLine } from '@lvs/plugin/runner'
+import { parseCommand } from '#core/command.ts'
+import { sshService } from '#core/ssh-call.ts'
 import { admitCall, type Loaders } from './allowed.ts'
 import { splitCommand } from './forward.ts'
 import { sshCommandHelp, sshCommandOptions } from './options.ts'
@@ -25,10 +27,7 @@ export async function runSshCommand(
     const words: string[] = splitCommand(process.env.SSH_ORIGINAL_COMMAND ?? '')
     const admitted = await admitCall(words, parsed.values.allow, 'this key', checks, surroundings.probes)
     process.env[sshVariable] = 'user'
-    if (unanswered === undefined)
-      return await runWithBestSight(admitted.check, admitted.argv, signal, surroundings)
-    const { runWithoutDoor } = await import('@lvs/checks/lazy/door-fallback')
-    return await runWithoutDoor(admitted.check, admitted.argv, signal, surroundings, unanswered)
+    return await runWithBestSight(admitted.check, admitted.argv, signal, surroundings, unanswered)
   } catch (error) {
     if (error instanceof RangeError) return refuse(error.message)
     throw error

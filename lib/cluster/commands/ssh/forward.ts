@@ -4,9 +4,9 @@
  */
 
 import { newerOptionsVariable } from '@lvs/checks/core'
-import { type DoorRequest, findOwnUser, hasDoor, type Unanswered } from '@lvs/checks/runtime'
+import { type DoorRequest, forwardCall, type Unanswered } from '@lvs/checks/runtime'
 import type { Signal } from '@lvs/plugin'
-import { type Result, startDeadline } from '@lvs/plugin/runner'
+import type { Result } from '@lvs/plugin/runner'
 import { splitWords } from '@lvs/plugin/text'
 
 interface UsualCall extends Pick<DoorRequest, 'words' | 'keyAllows'> {
@@ -23,13 +23,9 @@ export async function forwardToDoor(
   signal: Signal,
 ): Promise<Result | Unanswered | undefined> {
   const call: UsualCall | undefined = readUsualCall(argv)
-  if (call === undefined || !hasDoor()) return undefined
-  const { askDoor, identifyNetwork, spareSeconds } = await import('@lvs/checks/lazy/door-client')
-  const { words, keyAllows, seconds } = call
-  const request: DoorRequest = { words, keyAllows, colour: false, isNrpe: false, network: identifyNetwork() }
-  using deadline = startDeadline(seconds + spareSeconds, signal)
-  const answer = await askDoor(findOwnUser(), request, deadline)
-  return answer.ok ? answer.value : { problem: answer, seconds: deadline.elapsed() / 1000 }
+  if (call === undefined) return undefined
+  const { seconds, ...request } = call
+  return forwardCall({ ...request, colour: false, isNrpe: false }, seconds, signal)
 }
 
 /** The call of a look, with a key as `lvs-checks ssh-setup` writes it. Any other form needs the parser of options. */

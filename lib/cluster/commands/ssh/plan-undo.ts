@@ -1,10 +1,11 @@
 import { dirname, join, resolve } from 'node:path'
 import { fix } from '@lvs/checks/core'
-import { findRealPath, listParents, type Probes, readTextFile } from '@lvs/checks/probe'
+import { listParents, type Probes, readTextFile } from '@lvs/checks/probe'
 import { readSiteFile } from '#site/file/read-cluster.ts'
 import { siteFolder } from '#site/file/site-folder.ts'
 import { acceptsSetup, locateHostKeys, setupFolder } from '#site/file/ssh-login.ts'
 import { Refusal } from '#site/options/refusal.ts'
+import { findRealPath } from '../real-path.ts'
 import type { Target, Undo, UndoneHost } from './script.ts'
 
 /** The hosts of a site file, according to its directors. */

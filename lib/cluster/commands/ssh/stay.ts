@@ -1,10 +1,11 @@
 /** The caller of the door is little more than a start of Node.js. So it stays for the next look of serve (ADR 0021). */
 
 import { readSync } from 'node:fs'
-import { programService, stayWord } from '@lvs/checks/core'
+import { programService } from '@lvs/checks/core'
 import type { Unanswered } from '@lvs/checks/runtime'
 import type { Signal } from '@lvs/plugin'
 import { printResult, type Result } from '@lvs/plugin/runner'
+import { stayWord } from '#core/ssh-call.ts'
 import { forwardToDoor } from './forward.ts'
 
 /** Bytes. Linux allows a variable of 128 KiB. */

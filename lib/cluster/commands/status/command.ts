@@ -2,7 +2,6 @@ import { closeSync, fchownSync, openSync, renameSync, rmSync, statSync, writeFil
 import { setTimeout as sleep } from 'node:timers/promises'
 import { programService } from '@lvs/checks/core'
 import { explainSystemError } from '@lvs/checks/probe'
-import { parseCommand } from '@lvs/checks/runtime'
 import { exitCodes } from '@lvs/plugin'
 import {
   afterFailedWrite,
@@ -14,6 +13,7 @@ import {
   renderLine,
 } from '@lvs/plugin/runner'
 import { codeOf, quote } from '@lvs/plugin/text'
+import { parseCommand } from '#core/command.ts'
 import { ignoreExpiring } from '#model/certificates.ts'
 import { joinMoment } from '#site/options/moment.ts'
 import {

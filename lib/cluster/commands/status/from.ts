@@ -1,9 +1,9 @@
 /** `--from` and `--at`: a saved look stands for the hosts. */
 
-import { formatTime } from '@lvs/checks/core'
 import { type Probes, readTextFile } from '@lvs/checks/probe'
 import type { Result } from '@lvs/plugin/runner'
 import { advise, quote, spellHint } from '@lvs/plugin/text'
+import { formatTime } from '#core/time.ts'
 import { findPlannedHosts } from '#look/planned-hosts.ts'
 import { formatSpan } from '#site/options/moment.ts'
 import type { ClusterOptions, StatusOptions } from '#site/options/options.ts'

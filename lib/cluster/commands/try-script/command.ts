@@ -16,10 +16,10 @@ import {
   readWhole,
   success,
 } from '@lvs/checks/probe'
-import { parseCommand } from '@lvs/checks/runtime'
 import { type Deadline, exitCodes, type Values } from '@lvs/plugin'
 import { asksFor, type Result, startDeadline } from '@lvs/plugin/runner'
 import { quote } from '@lvs/plugin/text'
+import { parseCommand } from '#core/command.ts'
 import { planLaunch } from './launch.ts'
 import { tryScriptHelp, tryScriptOptions } from './options.ts'
 import { hasSucceeded, listDifferences, renderList, renderRefusal, renderRun } from './report.ts'

@@ -1,5 +1,4 @@
 import { fix } from '@lvs/checks/core'
-import { parseCommand } from '@lvs/checks/runtime'
 import { exitCodes } from '@lvs/plugin'
 import {
   asksFor,
@@ -10,6 +9,7 @@ import {
   validateCommon,
 } from '@lvs/plugin/runner'
 import { joinWords } from '@lvs/plugin/text'
+import { parseCommand } from '#core/command.ts'
 import { joinMoment } from '#site/options/moment.ts'
 import { type ClusterOptions, clusterOptions, namesCluster, validateCluster } from '#site/options/options.ts'
 import { Refusal } from '#site/options/refusal.ts'

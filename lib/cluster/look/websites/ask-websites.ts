@@ -1,8 +1,10 @@
 /** Sends the requests that are due, and keeps all answers for the next look. So its cost hardly depends on the number of websites. */
 
-import { limits, orderBy } from '@lvs/checks/core'
-import { runInTurns } from '@lvs/checks/probe'
+import { orderBy } from '@lvs/checks/core'
 import type { Gathered } from '#agent/run-check.ts'
+import { clusterLimits } from '#core/limits.ts'
+import { runInTurns } from '#probe/concurrency.ts'
+import { clusterFiles } from '#probe/stored-files.ts'
 import { isService } from '#site/options/options.ts'
 import type { Plan } from '#site/plan/plan.ts'
 import { unpackHandover } from '#wire/handover-content.ts'
@@ -44,7 +46,7 @@ export async function askWebsites(
   if (offered.length + missing.length === 0)
     return rest.skipped.length === 0 ? undefined : { ...rest, visits: [] }
   const file = openOfCluster(
-    'websites',
+    clusterFiles.websites,
     [options, gathered.layout.vips.toSorted()[0]],
     probes,
     storedAnswersSchema,
@@ -54,11 +56,11 @@ export async function askWebsites(
   const answers: Answers = new Map(known.filter(([, { time }]) => file.isFresh(time, deadline.today())))
   // A website that has worked is not closed while a director still has it.
   const lost: PlannedVisit[] = missing.filter(({ visit }) => answers.get(identifyVisit(visit))?.isProven)
-  const planned: PlannedVisit[] = [...offered, ...lost].slice(0, limits.visits)
+  const planned: PlannedVisit[] = [...offered, ...lost].slice(0, clusterLimits.visits)
   const began: number = deadline.today()
   const failed: Unreached[] = await sendDue(planned, answers, asking)
   if (answers.values().some(({ time }) => time >= began))
-    await file.save([...answers].slice(-2 * limits.visits))
+    await file.save([...answers].slice(-2 * clusterLimits.visits))
   return {
     ...rest,
     visits: planned.map(each => addAnswer(each, answers).visit),

@@ -1,7 +1,8 @@
 /** Decides which requests show whether each website works. Names and paths come from the files of a director, so they are hostile. */
 
 import { matchesName, type Page } from '@lvs/checks/balancers'
-import { groupAlike, limits, unique, uniqueBy } from '@lvs/checks/core'
+import { groupAlike, unique, uniqueBy } from '@lvs/checks/core'
+import { clusterLimits } from '#core/limits.ts'
 import { toSiteKey } from '#site/file/service-key.ts'
 import type { Site, SiteWebsite } from '#site/file/site.ts'
 import { identifyVisit } from '#wire/website-answers.ts'
@@ -71,7 +72,7 @@ export function planVisits(all: readonly WebPort[], site: Site): PlannedVisits {
     ...listed.flatMap(([name]) =>
       ofSite.some(each => each.name === name) ? [] : { name, reason: 'no service' as const },
     ),
-    ...planned.slice(limits.visits).map(({ visit: { name } }) => ({ name, reason: 'limit' as const })),
+    ...planned.slice(clusterLimits.visits).map(({ visit: { name } }) => ({ name, reason: 'limit' as const })),
   ]
   const withTls = new Set(
     usable.flatMap(({ port, website }) =>
@@ -82,10 +83,10 @@ export function planVisits(all: readonly WebPort[], site: Site): PlannedVisits {
     .flatMap(port => offerDiscovered({ ...port, websites: port.missing, isCertain: false }))
     .filter(each => !isListed(each.name) && findObstacle(each) === undefined)
   return {
-    planned: planned.slice(0, limits.visits),
+    planned: planned.slice(0, clusterLimits.visits),
     missing: dropRepeated(missing.flatMap(planPages)),
     ofServices: unique(ports.flatMap(({ usual }) => usual?.name ?? [])),
-    skipped: uniqueBy(skipped, ({ name }) => name).slice(0, limits.visits),
+    skipped: uniqueBy(skipped, ({ name }) => name).slice(0, clusterLimits.visits),
     unreached: [...withTls].flatMap(({ service, standbys }) =>
       standbys.flatMap(({ name, obstacle }) =>
         obstacle === undefined ? [] : { service, standby: name, reason: obstacle },
@@ -101,9 +102,9 @@ function offerDiscovered(port: WebPort): Offer[] {
   const nameless: OfferedWebsite | undefined = websites.find(({ names }) => names.length === 0)
   const pages: Page[] = nameless?.pages.filter(({ path }) => path !== '/') ?? []
   if (nameless === undefined || usual === undefined || pages.length === 0)
-    return offers.slice(0, limits.visits)
+    return offers.slice(0, clusterLimits.visits)
   return [
-    ...offers.slice(0, limits.visits),
+    ...offers.slice(0, clusterLimits.visits),
     { name: usual.name ?? vip, port, website: { ...nameless, pages } },
   ]
 }

@@ -1,8 +1,9 @@
 /** The ports of the VIPs that may have websites, with all that a look has learnt about them. */
 
 import { type Access, hasServer, matchesName, type Website } from '@lvs/checks/balancers'
-import { namesOf, parseEndpoint, unique } from '@lvs/checks/core'
+import { parseEndpoint, unique } from '@lvs/checks/core'
 import type { Gathered } from '#agent/run-check.ts'
+import { namesOf } from '#core/lists.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import { toSiteKey } from '#site/file/service-key.ts'
 import type { Site } from '#site/file/site.ts'

@@ -9,13 +9,13 @@ import {
   groupAlike,
   isBroken,
   type NonEmpty,
-  namesOf,
   thisHost,
   unique,
 } from '@lvs/checks/core'
 import { adviseGrant, adviseOnReplication } from '@lvs/checks/helpers'
 import type { Gap } from '@lvs/plugin'
 import { joinWords, say } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
 import { clusterRules } from '#rules/cluster.ts'
 import type { Replica } from '#wire/replication.ts'
 import type { Parts, Service } from '../parts.ts'

@@ -1,6 +1,7 @@
 /** The second stage runs each rule on the facts. */
 
-import { addressesOf, namesOf } from '@lvs/checks/core'
+import { addressesOf } from '@lvs/checks/core'
+import { namesOf } from '#core/lists.ts'
 import { report } from '#rules/cluster.ts'
 import type { Snapshot } from '#wire/look.ts'
 import type { Facts } from '../facts.ts'

@@ -6,12 +6,12 @@ import {
   matchesName,
   type Pool,
   type Route,
-  showsUse,
   type Website,
 } from '@lvs/checks/balancers'
 import { type Circumstances, judgeLeaders, judgePools, judgeUnpacking } from '@lvs/checks/helpers'
 import { group, statementsOf, worstFirst } from '@lvs/plugin'
 import { override } from '@lvs/plugin/runner'
+import { showsUse } from '#balancers/pool-use.ts'
 import type { Finding } from '#rules/findings.ts'
 import type { PageRequest } from '#wire/layout.ts'
 import type { Snapshot } from '#wire/look.ts'

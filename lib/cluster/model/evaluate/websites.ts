@@ -10,12 +10,12 @@ import {
   groupAlike,
   look,
   type NonEmpty,
-  namesOf,
   orElse,
   thisHost,
   unique,
 } from '@lvs/checks/core'
 import { joinWords, say, withVerb } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { Snapshot } from '#wire/look.ts'
 import {

@@ -1,7 +1,6 @@
 /** Turns the traffic of real clients into entries. */
 
 import {
-  chooseTraffic,
   countIdle,
   fewestFailures,
   freshSeconds,
@@ -21,6 +20,7 @@ import {
   type Website,
 } from '@lvs/checks/balancers'
 import { unique } from '@lvs/checks/core'
+import { chooseTraffic } from '#balancers/traffic/select.ts'
 import type { OwnTree } from '../parts.ts'
 import { listPoolTraffic, listSeen } from '../traffic.ts'
 import { type Entry, isSuspicious, type KeyedEntry } from './evidence.ts'

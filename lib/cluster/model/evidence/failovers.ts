@@ -1,7 +1,7 @@
 /** What the failovers of the past show about the next one. */
 
 import { orderBy } from '@lvs/checks/core'
-import { storedFiles } from '@lvs/checks/probe'
+import { clusterFiles } from '#probe/stored-files.ts'
 import type { Failover, HostSums } from '#wire/failovers.ts'
 import type { Snapshot } from '#wire/look.ts'
 import type { Parts, Service } from '../parts.ts'
@@ -11,7 +11,7 @@ import type { Evidence, Handover, Precedent } from './evidence.ts'
 const maxDays: number = 90
 
 export function isClockSetBack({ sightings, ended }: Snapshot): boolean {
-  return (sightings?.failovers?.last.time ?? 0) > ended + storedFiles.sightings.maxAhead
+  return (sightings?.failovers?.last.time ?? 0) > ended + clusterFiles.sightings.maxAhead
 }
 
 export function indexFailovers(snapshot: Snapshot, parts: Parts): Evidence['ofFailover'] {

@@ -1,7 +1,6 @@
 /** Turns what a balancer knows about its servers into entries. */
 
 import {
-  chooseTraffic,
   describeDefect,
   listChosen,
   type Pool,
@@ -9,6 +8,7 @@ import {
   splitAddress,
   type Traffic,
 } from '@lvs/checks/balancers'
+import { chooseTraffic } from '#balancers/traffic/select.ts'
 import type { OwnTree, Service } from '../parts.ts'
 import { readTraffic, type TrafficContext } from './clients.ts'
 import { type Coverage, type Entry, type KeyedEntry, toResult } from './evidence.ts'

@@ -1,7 +1,7 @@
 /** Lists the lasting sources of all hosts. */
 
 import { listServing, type SourceReport } from '@lvs/checks/balancers'
-import { namesOf } from '@lvs/checks/core'
+import { namesOf } from '#core/lists.ts'
 import type { Report, View } from '#wire/answer.ts'
 import type { Snapshot } from '#wire/look.ts'
 import type { Parts, Service } from '../parts.ts'

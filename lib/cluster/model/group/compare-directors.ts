@@ -1,6 +1,7 @@
 import { listServing } from '@lvs/checks/balancers'
-import { namesOf, unique } from '@lvs/checks/core'
+import { unique } from '@lvs/checks/core'
 import { joinWords, say, withVerb } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import { findProgram } from '../hosts.ts'
 import type { Parts, Service } from '../parts.ts'

@@ -1,8 +1,9 @@
 /** Compares what the directors report about the same back ends. */
 
 import { isUsable, type Server } from '@lvs/checks/balancers'
-import { type Action, isOfLoopback, look, namesOf, parseEndpoint } from '@lvs/checks/core'
+import { type Action, isOfLoopback, look, parseEndpoint } from '@lvs/checks/core'
 import { joinWords, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
 import type { Director, Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 

@@ -1,5 +1,6 @@
-import { addressesOf, namesOf, unique } from '@lvs/checks/core'
+import { addressesOf, unique } from '@lvs/checks/core'
 import { type Dependency, dependencies, type Part } from '@lvs/checks/rules'
+import { namesOf } from '#core/lists.ts'
 import type { Subjects } from '#site/plan/address-index.ts'
 import type { ConfiguredInstance } from '#wire/layout.ts'
 import { listInstanceVips } from '../filtered-adverts.ts'

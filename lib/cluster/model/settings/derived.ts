@@ -1,5 +1,5 @@
 /** Values that the kernel or a program derives itself. Nobody has set them, so they are neither changes nor differences. */
-import { namesOf } from '@lvs/checks/core'
+import { namesOf } from '#core/lists.ts'
 import type { SectionDifference } from '#wire/settings/pack.ts'
 
 /**

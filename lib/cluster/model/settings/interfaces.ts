@@ -1,5 +1,6 @@
 /** Two equivalent hosts may have other names for their interfaces, such as eth0 and ens192. */
-import { networkOf, type Setting, withoutChecksum } from '@lvs/checks/core'
+import { networkOf, type Setting } from '@lvs/checks/core'
+import { withoutChecksum } from '#core/setting-values.ts'
 
 export interface Interfaces {
   readonly links: readonly Setting[]

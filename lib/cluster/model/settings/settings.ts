@@ -1,17 +1,10 @@
 /** The settings of all hosts of a look. Nothing is unpacked before somebody asks. */
 
-import {
-  groupAlike,
-  isInSubnet,
-  limits,
-  markTime,
-  namesOf,
-  orderBy,
-  type Setting,
-  type SettingKind,
-  wordOfSetting,
-} from '@lvs/checks/core'
+import { groupAlike, isInSubnet, orderBy, type Setting, type SettingKind } from '@lvs/checks/core'
 import { formatCount } from '@lvs/plugin/text'
+import { clusterLimits } from '#core/limits.ts'
+import { namesOf } from '#core/lists.ts'
+import { markTime, wordOfSetting } from '#core/setting-values.ts'
 import { compareSettings, type Identities } from '#parsers/settings/compare.ts'
 import type { Certificate } from '#wire/certificate.ts'
 import type { Snapshot } from '#wire/look.ts'
@@ -71,7 +64,7 @@ export class ClusterSettings {
   readonly #sections = new Map<string, readonly Section[]>()
   readonly #journals = new Map<string, Journal | undefined>()
   /** In a saved look, thousands of hosts may share the same huge texts. */
-  #workLeft: number = 4 * limits.settingsOfLook
+  #workLeft: number = 4 * clusterLimits.settingsOfLook
 
   constructor(
     { views, past }: Snapshot,
@@ -322,6 +315,6 @@ function explainGap(section: Section | undefined): string {
   if (section === undefined) return 'its agent has not sent that'
   return (
     section.gap ??
-    `the text is damaged, or the look exceeds the limit of ${formatCount(limits.settingsOfLook)} settings`
+    `the text is damaged, or the look exceeds the limit of ${formatCount(clusterLimits.settingsOfLook)} settings`
   )
 }

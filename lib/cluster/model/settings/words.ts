@@ -1,6 +1,9 @@
 /** A difference of settings in words. */
-import { formatTime, omission, readMarkedTime, type SettingKind, withoutChecksum } from '@lvs/checks/core'
+
+import { omission, type SettingKind } from '@lvs/checks/core'
 import { joinWords, shorten } from '@lvs/plugin/text'
+import { readMarkedTime, withoutChecksum } from '#core/setting-values.ts'
+import { formatTime } from '#core/time.ts'
 import type { Change, SectionDifference } from '#wire/settings/pack.ts'
 import type { OnHosts } from './changes.ts'
 

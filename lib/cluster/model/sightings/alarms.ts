@@ -1,8 +1,8 @@
 /** The alarms about real clients. The monitoring host keeps them, because they must outlast a failover and a silent log. */
 
-import { mayBeOwn } from '@lvs/checks/balancers'
-import { limits } from '@lvs/checks/core'
 import { showsStatus } from '#balancers/traffic/judge.ts'
+import { mayBeOwn } from '#balancers/traffic/thresholds.ts'
+import { clusterLimits } from '#core/limits.ts'
 import type { Alarm, Seen, Sighting } from '#wire/sightings.ts'
 import { listUnseenServices } from '../evaluate/lost-sources.ts'
 import type { TrafficFinding } from '../evaluate/traffic/subject.ts'
@@ -68,9 +68,9 @@ function toAlarm(finding: TrafficFinding, now: number): Alarm {
     shown,
     proof,
     lastHarm: Math.round(now - 1000 * lastSeen),
-    services: services.slice(0, limits.partsOfAlarm),
+    services: services.slice(0, clusterLimits.partsOfAlarm),
     outliers: outliers
-      .slice(0, limits.partsOfAlarm)
+      .slice(0, clusterLimits.partsOfAlarm)
       .map(({ server, seen }) => ({ name: server.name, proof: seen.proof })),
   }
 }

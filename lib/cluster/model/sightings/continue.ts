@@ -1,7 +1,8 @@
 /** Adds one run to the sightings of the earlier ones. */
 
-import { groupAlike, limits, uniqueBy } from '@lvs/checks/core'
+import { groupAlike, uniqueBy } from '@lvs/checks/core'
 import { shorten } from '@lvs/plugin/text'
+import { clusterLimits } from '#core/limits.ts'
 import type { Snapshot } from '#wire/look.ts'
 import { readOlderSightings } from '#wire/older-sightings.ts'
 import { identifyReplica, identifySighting, isCurrent, isWaitingReplica } from '#wire/sighting-times.ts'
@@ -52,7 +53,7 @@ export function continueSightings(snapshot: Snapshot, cluster: Present): Sightin
     ...continueSources(cluster, cluster.faults),
   ]
   // The oldest ones stay, because a trouble that began again in each run would never notify.
-  return groupAlike(all, ({ kind }) => kind).flatMap(same => same.slice(0, limits.sightings))
+  return groupAlike(all, ({ kind }) => kind).flatMap(same => same.slice(0, clusterLimits.sightings))
 }
 
 /** Some kinds stay for days, but only their last end counts. */

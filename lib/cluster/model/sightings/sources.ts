@@ -1,8 +1,9 @@
 /** Follows each source from run to run, so that a lost source differs from one that the cluster has never had. */
 
 import { longestLookSeconds, type TrafficSource } from '@lvs/checks/balancers'
-import { namesOf, orderBy, unique } from '@lvs/checks/core'
+import { orderBy, unique } from '@lvs/checks/core'
 import { shorten } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
 import { isCurrent } from '#wire/sighting-times.ts'
 import type { Sighting } from '#wire/sightings.ts'
 import type { HostSource } from '../evidence/evidence.ts'

@@ -5,9 +5,9 @@ import {
   type DescribedChecker,
   type DescribedInstance,
   type DescribedModel,
-  keepDeclared,
   type Page,
 } from '@lvs/checks/parsers'
+import { keepDeclared } from '../keep-declared.ts'
 import { passwordLength } from './public-lines.ts'
 import { findPublicQuestion } from './public-question.ts'
 

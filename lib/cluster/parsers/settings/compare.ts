@@ -1,5 +1,6 @@
 /** The one comparison: of a host with its past, with another host, and with its disk. */
-import { type Setting, withChecksum, wordOfSetting } from '@lvs/checks/core'
+import { type Setting, withChecksum } from '@lvs/checks/core'
+import { wordOfSetting } from '#core/setting-values.ts'
 
 export interface SettingDifference {
   /** The enclosing blocks, the outermost first. */

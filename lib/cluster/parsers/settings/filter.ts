@@ -4,13 +4,13 @@ import {
   type Chain,
   describeRule,
   listValues,
-  overlaps,
   programIn,
   type FirewallRule as Rule,
   type Ruleset,
   type Span,
   spanOf,
 } from '@lvs/checks/parsers'
+import { overlaps } from '../span.ts'
 
 const managed: RegExp =
   /\b(?:f2b|fail2ban|crowdsec|sshguard|keepalived|kube-|cali-|cilium|cni-|docker(?!-user))/i

@@ -5,13 +5,13 @@ import {
   type Fields,
   isObject,
   objectsIn,
-  overlaps,
   type Socket,
   type Span,
   spanOf,
   textIn,
   textsIn,
 } from '@lvs/checks/parsers'
+import { overlaps } from '../span.ts'
 
 /** Each container, virtual machine and dial-in has an interface with such a name. */
 export const fleetingLink: RegExp = /^(?:(?:veth|cali|lxc|br-)[\da-f]{7,}|(?:vnet|tap|ppp)\d.*|kube-ipvs0)$/

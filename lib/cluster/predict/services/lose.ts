@@ -10,7 +10,8 @@ import {
   type Pool,
   type Server,
 } from '@lvs/checks/balancers'
-import { groupAlike, type NonEmpty, namesOf } from '@lvs/checks/core'
+import { groupAlike, type NonEmpty } from '@lvs/checks/core'
+import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { ServiceCourse } from '#simulation/ipvs/course.ts'
 import type { Placed } from '#simulation/ipvs/holders.ts'

@@ -8,8 +8,9 @@ import {
   type Tree,
   type Website,
 } from '@lvs/checks/balancers'
-import { groupAlike, namesOf, unique } from '@lvs/checks/core'
+import { groupAlike, unique } from '@lvs/checks/core'
 import type { Situation } from '@lvs/checks/simulation'
+import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { OwnTree, RealServer } from '#model/parts.ts'
 import { listProxyTrees } from '#model/trees.ts'

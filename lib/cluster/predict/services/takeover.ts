@@ -1,8 +1,9 @@
 /** A director is ready if it would serve what the MASTER serves now. This compares their trees. */
 
 import { hasServer, isUsable, listServing, type Pool, type Tree } from '@lvs/checks/balancers'
-import { elsewhere, fix, namesOf, unique } from '@lvs/checks/core'
+import { elsewhere, fix, unique } from '@lvs/checks/core'
 import { joinWords, plural, withVerb } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { nameService } from '#model/names.ts'
 import type { Service } from '#model/parts.ts'

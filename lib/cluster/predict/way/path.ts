@@ -1,8 +1,9 @@
 /** Whether a setting in which the standby differs from the holder is on the path of the clients of a service. */
 
 import { familyOf } from '@lvs/checks/core'
-import { overlaps, spanOf } from '@lvs/checks/parsers'
+import { spanOf } from '@lvs/checks/parsers'
 import { findSeverity } from '#model/settings/effect.ts'
+import { overlaps } from '#parsers/span.ts'
 import type { SectionDifference } from '#wire/settings/pack.ts'
 
 /** A Path is what the packets of one service need from a director. */

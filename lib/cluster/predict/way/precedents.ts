@@ -1,8 +1,9 @@
 /** A failover that has really happened answers the hops that only a failover can show. */
 
-import { formatDay, groupAlike } from '@lvs/checks/core'
+import { groupAlike } from '@lvs/checks/core'
 import { type Event, keyOf } from '@lvs/checks/simulation'
 import { joinWords } from '@lvs/plugin/text'
+import { formatDay } from '#core/time.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Handover, Precedent } from '#model/evidence/evidence.ts'
 import { nameService } from '#model/names.ts'

@@ -1,5 +1,6 @@
 import { posix } from 'node:path'
-import { parseEnvironmentFile, unknown } from '@lvs/checks/parsers'
+import { parseEnvironmentFile } from '@lvs/checks/parsers'
+import { unknown } from '#parsers/boot/expand-word.ts'
 import { keepRules } from '#parsers/boot/saved-rules.ts'
 import { parseSysctlFile } from '#parsers/boot/sysctl-files.ts'
 import type { BootCall, Programs, Status } from './call.ts'

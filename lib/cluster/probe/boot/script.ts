@@ -1,12 +1,7 @@
 import { posix } from 'node:path'
-import {
-  type Command,
-  expandWord,
-  parseShell,
-  type ShellStatement as Statement,
-  unknown,
-} from '@lvs/checks/parsers'
+import { type Command, parseShell, type ShellStatement as Statement } from '@lvs/checks/parsers'
 import { matches } from '@lvs/checks/probe'
+import { expandWord, unknown } from '#parsers/boot/expand-word.ts'
 import type { BootCall, Programs, Status } from './call.ts'
 import type { Origin } from './effect.ts'
 

@@ -1,6 +1,6 @@
 import { isOfLoopback } from '@lvs/checks/core'
 import { findScheduler } from '@lvs/checks/parsers'
-import { type Director, fingerprintLength, type Load, type Sample } from '@lvs/checks/simulation'
+import type { Director, Load, Sample } from '@lvs/checks/simulation'
 import type { ServiceCourse } from './course.ts'
 import { countOpen, type DirectorPool, type Member, type SimulatedPool } from './pool.ts'
 
@@ -100,3 +100,5 @@ function choosesAlike(one: SimulatedPool, other: SimulatedPool): boolean {
     ].join()
   return describe(one) === describe(other)
 }
+
+export const fingerprintLength = 4

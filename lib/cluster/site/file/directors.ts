@@ -12,11 +12,11 @@ import {
   type DescribedModel,
   type DescribedRealServer,
   type DescribedVirtualServer,
-  listAllServers,
   type OtherServer,
   servicesOf,
 } from '@lvs/checks/parsers'
 import type { Failure } from '@lvs/checks/probe'
+import { listAllServers } from '#parsers/keepalived/all-servers.ts'
 import type { Description } from '#wire/description/description.ts'
 import type { FloatingAddress } from '#wire/layout.ts'
 import { Refusal } from '../options/refusal.ts'

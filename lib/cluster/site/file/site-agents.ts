@@ -1,7 +1,7 @@
 /** The sections of the site file about the two ways to an agent. */
 
-import { userName } from '@lvs/checks/core'
 import * as z from 'zod'
+import { userName } from '#core/typed-host.ts'
 import { sshOption } from '../options/directors-options.ts'
 import { localPath, port, remoteFolder, text, timeout } from './site-values.ts'
 

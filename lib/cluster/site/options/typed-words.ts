@@ -1,7 +1,7 @@
 /** The words without an option that stand for more than one director. A file of that name always stays a file. */
 
-import { parseTypedHost } from '@lvs/checks/core'
 import type { Probes } from '@lvs/checks/probe'
+import { parseTypedHost } from '#core/typed-host.ts'
 import type { NamingOptions } from './directors-options.ts'
 
 export const siteEnding: RegExp = /\.ya?ml$/

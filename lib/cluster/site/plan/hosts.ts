@@ -1,6 +1,7 @@
-import { familyOf, fix, groupAlike, isOfLoopback, namesOf, parseAddress } from '@lvs/checks/core'
+import { familyOf, fix, groupAlike, isOfLoopback, parseAddress } from '@lvs/checks/core'
 import { proxyOptions } from '@lvs/checks/options'
 import { findOwnServers } from '@lvs/checks/parsers'
+import { namesOf } from '#core/lists.ts'
 import { gatewaysOf } from '#simulation/ipvs/gateways.ts'
 import { type Director, listMoving, serversOf, type VirtualService } from '../file/directors.ts'
 import type { Site, SiteService, SiteVip } from '../file/site.ts'

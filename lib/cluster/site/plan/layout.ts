@@ -1,10 +1,6 @@
 import { formatService, unique } from '@lvs/checks/core'
-import {
-  type DescribedModel,
-  type DescribedVirtualServer,
-  listAllServers,
-  servicesOf,
-} from '@lvs/checks/parsers'
+import { type DescribedModel, type DescribedVirtualServer, servicesOf } from '@lvs/checks/parsers'
+import { listAllServers } from '#parsers/keepalived/all-servers.ts'
 import type { ConfiguredInstance, ConfiguredServer, Layout, VirtualService } from '#wire/layout.ts'
 import { vipsOf } from '../file/directors.ts'
 

@@ -1,5 +1,6 @@
-import { fix, namesOf } from '@lvs/checks/core'
+import { fix } from '@lvs/checks/core'
 import { findOwnServers } from '@lvs/checks/parsers'
+import { namesOf } from '#core/lists.ts'
 import {
   type DirectorSource,
   hasOnlyCopies,

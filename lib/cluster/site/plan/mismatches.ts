@@ -1,6 +1,7 @@
-import { fix, formatEndpoint, type Hint, look, namesOf, parseAddress, unique } from '@lvs/checks/core'
-import { listAllServers } from '@lvs/checks/parsers'
+import { fix, formatEndpoint, type Hint, look, parseAddress, unique } from '@lvs/checks/core'
 import { advise, plural, quote, withVerb } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
+import { listAllServers } from '#parsers/keepalived/all-servers.ts'
 import {
   type Director,
   listFloating,

@@ -1,9 +1,10 @@
 /** Sentences about the sources and hosts that a run has not checked. */
 
-import { describeAge, groupAlike, namesOf, unique } from '@lvs/checks/core'
+import { describeAge, groupAlike, unique } from '@lvs/checks/core'
 import type { Gap } from '@lvs/plugin'
 import { gapLimit } from '@lvs/plugin/runner'
 import { count, joinWords, mentionGaps, plural, spellHint } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { listReplicaGaps } from '#model/evaluate/replicas.ts'
 import { nameService } from '#model/names.ts'

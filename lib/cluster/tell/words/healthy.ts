@@ -1,6 +1,7 @@
 import { isUsable } from '@lvs/checks/balancers'
-import { namesOf, unique } from '@lvs/checks/core'
+import { unique } from '@lvs/checks/core'
 import { count, joinWords, plural, spell, withVerb } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Service } from '#model/parts.ts'
 import { listHolders } from '#model/vips.ts'

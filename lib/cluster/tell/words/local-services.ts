@@ -1,8 +1,9 @@
 /** Sentences about the services that the directors serve themselves. */
 
-import { groupAlike, namesOf, shortenKey, unique } from '@lvs/checks/core'
+import { groupAlike, shortenKey, unique } from '@lvs/checks/core'
 import { isUntested, type Readiness } from '@lvs/checks/helpers'
 import { joinWords, plural, shorten, withVerb } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Service } from '#model/parts.ts'
 import { type Line, makeLines } from './budget.ts'

@@ -1,8 +1,9 @@
 /** The sentence and the step for several pools with one cause. */
 
 import { describeDefect, splitAddress } from '@lvs/checks/balancers'
-import { type Action, look, type NonEmpty, namesOf, parseAddress, type SettingKind } from '@lvs/checks/core'
+import { type Action, look, type NonEmpty, parseAddress, type SettingKind } from '@lvs/checks/core'
 import { count, joinWords, plural, quoteWord, withVerb } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
 import type { Fault, SharedCause } from '#model/fault.ts'
 import { blamesDirector } from '#model/group/shared/losses.ts'
 import type { Inquiry } from '#model/group/suspects/suspects.ts'

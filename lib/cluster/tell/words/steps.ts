@@ -8,13 +8,13 @@ import {
   type Hint,
   look,
   mergeHints,
-  namesOf,
   orderBy,
   shortenKey,
   unique,
 } from '@lvs/checks/core'
 import { fitToDirectors, showSnat } from '@lvs/checks/shared'
 import { joinWords, quoteWord, spellHint, upperFirst } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
 import type { CutOff } from '#diagnose/details.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'

@@ -1,8 +1,9 @@
 /** Changes and differences in an alarm. They are facts, so no sentence here calls one the cause. */
 
-import { daemon, fix, formatTime, look, splitWarning, unique } from '@lvs/checks/core'
+import { daemon, fix, look, splitWarning, unique } from '@lvs/checks/core'
 import { fitToDirectors } from '@lvs/checks/shared'
 import { count, joinWords, plural } from '@lvs/plugin/text'
+import { formatTime } from '#core/time.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { incubation, listChanges } from '#model/group/suspects/past.ts'
 import type { Suspect } from '#model/group/suspects/ranking.ts'

@@ -1,5 +1,6 @@
-import { describeAge, formatTime } from '@lvs/checks/core'
+import { describeAge } from '@lvs/checks/core'
 import { count, joinWords } from '@lvs/plugin/text'
+import { formatTime } from '#core/time.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { listAllChanges } from '#model/group/suspects/past.ts'
 import type { Director } from '#model/parts.ts'

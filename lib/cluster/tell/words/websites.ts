@@ -1,7 +1,9 @@
 /** Sentences about the websites that a look has asked, and about those that it has not. */
 
-import { describeAge, groupAlike, limits, namesOf, shortenKey, unique } from '@lvs/checks/core'
+import { describeAge, groupAlike, shortenKey, unique } from '@lvs/checks/core'
 import { count, formatCount, joinWords, plural } from '@lvs/plugin/text'
+import { clusterLimits } from '#core/limits.ts'
+import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { describeFailure, nameVisit } from '#model/evaluate/websites.ts'
 import { type Claim, findClaim } from '#model/weigh/claim.ts'
@@ -22,7 +24,7 @@ const reasons: Readonly<Record<SkippedWebsite['reason'], string>> = {
   'no page': `no rule shows a page for all clients. ${addUrl}`,
   'no service': 'the service is unknown. Add service under websites in the site file',
   excluded: 'excluded by the site file',
-  limit: `the cluster exceeds the limit of ${formatCount(limits.visits)} requests to websites`,
+  limit: `the cluster exceeds the limit of ${formatCount(clusterLimits.visits)} requests to websites`,
   unknown: 'the check does not know a valid request',
 }
 

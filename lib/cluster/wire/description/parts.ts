@@ -6,12 +6,12 @@ import {
   configurationSchema,
   type DescribedModel,
   elections,
-  keepDeclared,
   list,
   listTrackers,
   type TypeOf,
 } from '@lvs/checks/parsers'
 import * as z from 'zod'
+import { keepDeclared } from '#parsers/keep-declared.ts'
 import { pack, packBlocks, unpack, unpackBlocks } from './pack.ts'
 
 export const packedParts = z.object({

@@ -1,6 +1,6 @@
-import { keepDeclared } from '@lvs/checks/parsers'
 import type { Outcome } from '@lvs/checks/probe'
 import { version } from '@lvs/checks/runtime'
+import { keepDeclared } from '#parsers/keep-declared.ts'
 import { descriptionFormat as format, nrpeBytes, type OwnDescription, sentSchema } from './description.ts'
 import { packOutline } from './outline.ts'
 import { packParts } from './parts.ts'

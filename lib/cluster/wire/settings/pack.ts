@@ -1,13 +1,7 @@
 /** Settings and changes as compressed rows of text. Each text is a valid row, so they need no schema. A later version may add columns. */
 
-import {
-  limits,
-  omission,
-  type Setting,
-  type SettingKind,
-  settingKinds,
-  withChecksum,
-} from '@lvs/checks/core'
+import { omission, type Setting, type SettingKind, settingKinds, withChecksum } from '@lvs/checks/core'
+import { clusterLimits } from '#core/limits.ts'
 import type { SettingDifference } from '#parsers/settings/compare.ts'
 
 /** A difference in one section. */
@@ -59,7 +53,7 @@ export function packChanges(changes: readonly Change[]): string | undefined {
 }
 
 function packRows(rows: readonly Row[]): string | undefined {
-  if (rows.length > limits.settings) return undefined
+  if (rows.length > clusterLimits.settings) return undefined
   const writeCell = (cell: Row[number] = ''): string | number => {
     if (typeof cell === 'number') return cell
     const isLong: boolean = cell.length > longestCell
@@ -69,7 +63,7 @@ function packRows(rows: readonly Row[]): string | undefined {
     )
   }
   const bytes: Buffer = Buffer.from(rows.map(row => row.map(writeCell).join('\t')).join('\n'))
-  if (bytes.length > limits.unpackedSettings) return undefined
+  if (bytes.length > clusterLimits.unpackedSettings) return undefined
   // With deflate, 500 virtual servers would need twice the room in an answer of NRPE.
   const { brotliCompressSync, constants } = process.getBuiltinModule('node:zlib')
   const params = { [constants.BROTLI_PARAM_QUALITY]: 4, [constants.BROTLI_PARAM_LGWIN]: 16 }
@@ -78,8 +72,8 @@ function packRows(rows: readonly Row[]): string | undefined {
 
 /** Reads the packed texts of one look. Each result is undefined if its text is damaged, or beyond the limits. */
 export class Unpacker {
-  #rows: number = limits.settingsOfLook
-  #bytes: number = 8 * limits.unpackedSettings
+  #rows: number = clusterLimits.settingsOfLook
+  #bytes: number = 8 * clusterLimits.unpackedSettings
   readonly #known = new Map<string, Setting[] | undefined>()
 
   readSettings(packed: string): readonly Setting[] | undefined {
@@ -96,11 +90,11 @@ export class Unpacker {
   #readRows(packed: string): string[][] | undefined {
     if (this.#rows <= 0 || this.#bytes <= 0) return undefined
     const text: string | undefined = decompress(packed)
-    this.#bytes -= text?.length ?? limits.unpackedSettings
+    this.#bytes -= text?.length ?? clusterLimits.unpackedSettings
     if (text === undefined) return undefined
-    const lines: string[] = text === '' ? [] : text.split('\n', limits.settings + 1)
+    const lines: string[] = text === '' ? [] : text.split('\n', clusterLimits.settings + 1)
     this.#rows -= lines.length
-    if (lines.length > limits.settings) return undefined
+    if (lines.length > clusterLimits.settings) return undefined
     return lines.map(line => line.split('\t', 10).map(cell => cell.slice(0, longestCell)))
   }
 }
@@ -110,7 +104,7 @@ function decompress(packed: string): string | undefined {
   const { brotliDecompressSync } = process.getBuiltinModule('node:zlib')
   try {
     return brotliDecompressSync(Buffer.from(packed, 'base64'), {
-      maxOutputLength: limits.unpackedSettings,
+      maxOutputLength: clusterLimits.unpackedSettings,
     }).toString()
   } catch {
     return undefined

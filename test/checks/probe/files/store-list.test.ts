@@ -1,7 +1,8 @@
 import { readdirSync } from 'node:fs'
 import { expect, test, vi } from 'vitest'
 import { diskStore } from '../../../../lib/checks/probe/files/disk-store.ts'
-import { listKeys, type Storing } from '../../../../lib/checks/probe/files/stored-file.ts'
+import type { Storing } from '../../../../lib/checks/probe/files/stored-file.ts'
+import { clusterFiles, listKeys } from '../../../../lib/cluster/probe/stored-files.ts'
 import { makeFolder } from '../../../support/temporary.ts'
 
 // No file mode stops root from listing a folder.
@@ -12,11 +13,11 @@ test('a folder that cannot be listed is a gap, but a missing one is not', async 
   process.env.LVS_CHECKS_CACHE = folder.path
   const gaps: string[] = []
   const probes: Storing = { store: diskStore, noteGap: gap => gaps.push(gap.reason) }
-  await listKeys('history', '', probes)
+  await listKeys(clusterFiles.history, '', probes)
   await diskStore.write('history.a', 'text')
   vi.mocked(readdirSync).mockImplementationOnce(() => {
     throw Object.assign(new Error(), { code: 'EIO' })
   })
-  await listKeys('history', '', probes)
+  await listKeys(clusterFiles.history, '', probes)
   expect(gaps).toEqual([expect.stringMatching(/^cannot list .*: input.output error$/)])
 })

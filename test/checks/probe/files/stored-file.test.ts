@@ -1,14 +1,16 @@
 import { expect, test, vi } from 'vitest'
 import type { Store } from '../../../../lib/checks/probe/files/store.ts'
 import { makeReadOnly, openStored } from '../../../../lib/checks/probe/files/stored-file.ts'
+import { storedFiles } from '../../../../lib/checks/probe/files/stored-files.ts'
 import { failure } from '../../../../lib/checks/probe/outcome.ts'
+import { clusterFiles } from '../../../../lib/cluster/probe/stored-files.ts'
 import { makeStore, makeTimedStore, probesThatAnswer } from '../../../support/probes.ts'
 
 function openCounters(store: Store) {
   const gaps: string[] = []
   return {
     gaps,
-    file: openStored<unknown>('counters', 'a', { store, noteGap: gap => gaps.push(gap.reason) }),
+    file: openStored<unknown>(storedFiles.counters, 'a', { store, noteGap: gap => gaps.push(gap.reason) }),
   }
 }
 
@@ -56,8 +58,8 @@ test('a store that is switched off leaves no gap', async () => {
 
 test('root loads a description of the monitoring system, but not its command', async () => {
   const store: Store = makeTimedStore(new Map([['a', { text: 'text', time: 0, isForeign: true }]]))
-  expect(await openStored('description', 'a', { store }).load()).toBe('text')
-  expect(await openStored('objectsCommand', 'a', { store }).load()).toBeUndefined()
+  expect(await openStored(clusterFiles.description, 'a', { store }).load()).toBe('text')
+  expect(await openStored(clusterFiles.objectsCommand, 'a', { store }).load()).toBeUndefined()
 })
 
 test('an entry expires after its lifetime, and if the clock has been set back', () => {
@@ -73,7 +75,9 @@ test('an entry expires after its lifetime, and if the clock has been set back', 
 test('a store that is switched off is a gap if it hides lost real servers', async () => {
   const subjects: string[] = []
   const store: Store = makeReadOnly(makeStore())
-  await openStored('ipvsEntries', '', { store, noteGap: gap => subjects.push(gap.subject) }).save('text')
+  await openStored(storedFiles.ipvsEntries, '', { store, noteGap: gap => subjects.push(gap.subject) }).save(
+    'text',
+  )
   expect(subjects).toEqual(['real servers that have left the IPVS table'])
 })
 

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { mayAdminister, readFirewall } from '../../../../lib/checks/probe/host/firewall.ts'
+import { mayAdminister } from '../../../../lib/checks/probe/host/capabilities.ts'
+import { readFirewall } from '../../../../lib/checks/probe/host/firewall.ts'
 import { failure, type Outcome, success } from '../../../../lib/checks/probe/outcome.ts'
 import type { CommandResult } from '../../../../lib/checks/probe/programs/command.ts'
 import { world } from '../../../../lib/checks/runtime/real-probes.ts'

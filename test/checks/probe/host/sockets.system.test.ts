@@ -3,13 +3,9 @@ import { once } from 'node:events'
 import { connect, createServer } from 'node:net'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Socket } from '../../../../lib/checks/parsers/host/socket.ts'
-import {
-  askNetstat,
-  askSs,
-  countConnections,
-  readProcNet,
-} from '../../../../lib/checks/probe/host/sockets.ts'
+import { askNetstat, askSs, readProcNet } from '../../../../lib/checks/probe/host/sockets.ts'
 import { world } from '../../../../lib/checks/runtime/real-probes.ts'
+import { countConnections } from '../../../../lib/cluster/probe/connections.ts'
 import { within } from '../../../support/deadline.ts'
 import { need } from '../../../support/need.ts'
 

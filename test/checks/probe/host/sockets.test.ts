@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import type { Socket } from '../../../../lib/checks/parsers/host/socket.ts'
 import { readNetstat } from '../../../../lib/checks/probe/host/netstat.ts'
-import { countConnections, readSockets } from '../../../../lib/checks/probe/host/sockets.ts'
+import { readSockets } from '../../../../lib/checks/probe/host/sockets.ts'
 import { failure, type Outcome, success } from '../../../../lib/checks/probe/outcome.ts'
 import type { CommandResult } from '../../../../lib/checks/probe/programs/command.ts'
+import { countConnections } from '../../../../lib/cluster/probe/connections.ts'
 import { within } from '../../../support/deadline.ts'
 
 const heading = `Active Internet connections (only servers)

@@ -1,6 +1,5 @@
 /** A director with random clients, under a fake clock. It writes its list of connections as the kernel does. */
 import { vi } from 'vitest'
-import type { ServerTraffic } from '../../../../lib/checks/balancers/traffic/memory.ts'
 import {
   type Connection,
   parseConnections,
@@ -10,6 +9,7 @@ import type { TableServer, TableService } from '../../../../lib/checks/parsers/i
 import { success } from '../../../../lib/checks/probe/outcome.ts'
 import { followConnections } from '../../../../lib/cluster/balancers/ipvs/traffic.ts'
 import { defaultLimits } from '../../../../lib/cluster/balancers/traffic/judge.ts'
+import type { ServerTraffic } from '../../../../lib/cluster/balancers/traffic/select.ts'
 import type { Verdict } from '../../../../lib/cluster/balancers/traffic/verdict.ts'
 import { Switch } from '../../../../lib/plugin/run/signal.ts'
 import { makePool } from '../../../checks/balancers/trees.ts'

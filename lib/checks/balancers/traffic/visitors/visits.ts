@@ -3,6 +3,7 @@
 import type { Deadline } from '@lvs/plugin'
 import { groupAlike } from '#core/group-alike.ts'
 import type { StoredFile } from '#probe/files/stored-file.ts'
+import { storedFiles } from '#probe/files/stored-files.ts'
 import type { Probes } from '#probe/probes.ts'
 import { openOfNamespace } from '../memory.ts'
 import type { HarmedPage } from '../pages/broken.ts'
@@ -118,7 +119,7 @@ export async function loadVisits(
   deadline: Deadline,
 ): Promise<EarlierVisits> {
   const now: number = deadline.today()
-  const file = await openOfNamespace<Saved>('visitors', name, probes)
+  const file = await openOfNamespace<Saved>(storedFiles.visitors, name, probes)
   const saved: Saved | undefined = await file?.load()
   const visits: Visit[] = (saved?.groups ?? [])
     .flatMap(({ keys, outcome, failure, isOfBrokenPage, rows }) =>

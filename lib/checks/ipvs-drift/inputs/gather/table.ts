@@ -4,6 +4,7 @@ import { fix, orElse } from '#core/action.ts'
 import { formatService } from '#core/service.ts'
 import { parseDaemons, parseThresholds, parseTimeouts } from '#parsers/ipvs/limits.ts'
 import type { Table, TableService } from '#parsers/ipvs/table.ts'
+import { mayAdminister } from '#probe/host/capabilities.ts'
 import {
   askIpvsadm,
   type FoundTable,
@@ -76,7 +77,6 @@ export async function readLiveTable(
 }
 
 async function mayRunIpvsadm(probes: Probes): Promise<boolean> {
-  const { mayAdminister } = await import('#probe/host/firewall.ts')
   const noteGap: Probes['noteGap'] = ({ reason }) =>
     probes.noteGap?.({ subject: hiddenSettings, reason, actions: [fix('Use --ipvsadm')] })
   return mayAdminister({ ...probes, noteGap })

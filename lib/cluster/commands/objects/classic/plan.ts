@@ -1,6 +1,7 @@
 /** The part of a plan that `--classic` writes: the six checks, without check_lvs_cluster. */
 
-import { groupAlike, namesOf } from '@lvs/checks/core'
+import { groupAlike } from '@lvs/checks/core'
+import { namesOf } from '#core/lists.ts'
 import type { Site } from '#site/file/site.ts'
 import { findOwnPort } from '#site/file/ssh-login.ts'
 import { type Checks, checkOf } from '#site/options/call.ts'

@@ -1,6 +1,6 @@
 import { existsSync, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { findRealPath } from '@lvs/checks/probe'
+import { findRealPath } from '../../real-path.ts'
 import { listFolder } from './survey.ts'
 import type { FileSwap } from './verification.ts'
 

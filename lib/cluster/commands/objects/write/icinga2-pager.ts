@@ -1,4 +1,4 @@
-import { namesOf } from '@lvs/checks/core'
+import { namesOf } from '#core/lists.ts'
 import type { Site } from '#site/file/site.ts'
 import { listAgentHosts } from '#site/plan/agent-system.ts'
 import type { Plan, PlanQuestion, PlanReminder, PlanService } from '#site/plan/plan.ts'

@@ -1,4 +1,5 @@
-import { familyOf, groupAlike, namesOf } from '@lvs/checks/core'
+import { familyOf, groupAlike } from '@lvs/checks/core'
+import { namesOf } from '#core/lists.ts'
 import type { Site } from '#site/file/site.ts'
 import { narrowToHost } from '#site/file/ssh-login.ts'
 import { type Call, type Checks, checkOf } from '#site/options/call.ts'

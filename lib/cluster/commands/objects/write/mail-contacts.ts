@@ -1,4 +1,5 @@
-import { namesOf, unique } from '@lvs/checks/core'
+import { unique } from '@lvs/checks/core'
+import { namesOf } from '#core/lists.ts'
 import type { Site } from '#site/file/site.ts'
 
 /** An address of `contacts.mail`, and the name of its contact. */

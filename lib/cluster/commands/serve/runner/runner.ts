@@ -1,6 +1,6 @@
 import { fix } from '@lvs/checks/core'
 import { failure, matchWithin, type Probes, Turns } from '@lvs/checks/probe'
-import { type Call, unknownCheck, world } from '@lvs/checks/runtime'
+import { type Call, world } from '@lvs/checks/runtime'
 import type { Signal } from '@lvs/plugin'
 import {
   graceMs,
@@ -17,6 +17,7 @@ import {
 } from '@lvs/plugin/runner'
 import { codeOf } from '@lvs/plugin/text'
 import type { Loaders } from '#agent/run-check.ts'
+import { unknownCheck } from '#core/command.ts'
 import type { Log } from '../log.ts'
 import { Recent } from '../recent.ts'
 import { type Order, withVariables } from './order.ts'

@@ -1,5 +1,5 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process'
-import { outputLimits, stayWord } from '@lvs/checks/core'
+import { outputLimits } from '@lvs/checks/core'
 import {
   BoundedBytes,
   type CommandOutcome,
@@ -10,6 +10,7 @@ import {
   success,
 } from '@lvs/checks/probe'
 import { type Deadline, raceDeadline } from '@lvs/plugin'
+import { stayWord } from '#core/ssh-call.ts'
 
 interface Call {
   readonly stdout: BoundedBytes

@@ -1,11 +1,6 @@
 import type { ConfigFiles } from '@lvs/checks/parsers'
-import { type Outcome, type Probes, Stamps, sharedRoutes, success } from '@lvs/checks/probe'
-
-interface Kept<T> {
-  readonly value: T
-  readonly bytes: number
-  isCurrent(): boolean
-}
+import { type Outcome, type Probes, Stamps, success, type Watched, watchConfig } from '@lvs/checks/probe'
+import { sharedRoutes } from '#probe/share-routes.ts'
 
 /** Bytes of the files that stay in memory. The model of a configuration needs about 30 times more. */
 const keptBytes = 2_000_000
@@ -39,23 +34,17 @@ export function rememberFiles(probes: Probes): Probes {
       })
     },
     configFiles: (path, configId, deadline, reader, owner) =>
-      configs.recall(JSON.stringify([path, configId, reader, owner]), async () => {
-        const { watchConfigFiles } = await import('@lvs/checks/lazy/config-files')
-        const { readConfigOf } = await import('@lvs/checks/lazy/config-parser')
-        const { outcome, isCurrent } = watchConfigFiles(path, configId, deadline, reader, owner)
-        if (!outcome.ok) return outcome
-        const { main, includes } = outcome.value.sources
-        const bytes = [main, ...includes.values()].flat().reduce((sum, { text }) => sum + text.length, 0)
-        return success({ value: { ...outcome.value, read: readConfigOf(outcome.value) }, bytes, isCurrent })
-      }),
+      configs.recall(JSON.stringify([path, configId, reader, owner]), () =>
+        watchConfig(path, configId, deadline, reader, owner),
+      ),
   }
 }
 
 /** Keeps the newest value, and as many older ones as fit. */
 class Memory<T> {
-  readonly #kept = new Map<string, Kept<T>>()
+  readonly #kept = new Map<string, Watched<T>>()
 
-  async recall(key: string, read: () => Promise<Outcome<Kept<T>>>): Promise<Outcome<T>> {
+  async recall(key: string, read: () => Promise<Outcome<Watched<T>>>): Promise<Outcome<T>> {
     const known = this.#kept.get(key)
     if (known?.isCurrent()) return success(known.value)
     this.#kept.delete(key)

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { openStored, type Probes } from '@lvs/checks/probe'
 import { findOutputs } from '#look/shared.ts'
+import { clusterFiles } from '#probe/stored-files.ts'
 import { agentServices } from '#site/plan/host-services.ts'
 import { unreachableOutput } from '../../serve/options.ts'
 import type { Target } from '../../ssh/script.ts'
@@ -36,7 +37,11 @@ export async function prove(order: ProofOrder, probes: Probes, signal: AbortSign
   const { format, source, site, agents, seconds } = order
   // Otherwise a service would repeat what an earlier look has seen.
   for (const { name, address } of agents) {
-    const file = openStored('shared', findOutputs({ site, 'ssh-option': [] }, address).name, probes)
+    const file = openStored(
+      clusterFiles.shared,
+      findOutputs({ site, 'ssh-option': [] }, address).name,
+      probes,
+    )
     await file.remove()
     if (file.failure !== undefined)
       return { hosts: [], failures: [`${name}: cannot remove its earlier result: ${file.failure.text}`] }

@@ -1,8 +1,9 @@
 /** `--at`: a look of the history stands for the hosts. */
 
-import { formatTime, type Hint, look as lookAt, orderBy } from '@lvs/checks/core'
+import { type Hint, look as lookAt, orderBy } from '@lvs/checks/core'
 import { severity } from '@lvs/plugin'
 import { describeFailure } from '#agent/summarize.ts'
+import { formatTime } from '#core/time.ts'
 import { makeFailedLook } from '#model/normalize/layout.ts'
 import { formatSpan, type Moment, type Span } from '#site/options/moment.ts'
 import type { ClusterOptions } from '#site/options/options.ts'

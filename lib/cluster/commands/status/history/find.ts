@@ -1,9 +1,11 @@
 /** Finds the histories that a question is about. The monitoring system has written them, so they are hostile input. */
 
-import { type Action, fix, groupAlike, namesOf, orderBy, sumOf, unique } from '@lvs/checks/core'
-import { listKeys, openStored, type Probes, type Store } from '@lvs/checks/probe'
+import { type Action, fix, groupAlike, orderBy, sumOf, unique } from '@lvs/checks/core'
+import { openStored, type Probes, type Store } from '@lvs/checks/probe'
 import { advise, formatSize, joinWords, quote } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
 import { nameHistory } from '#history.ts'
+import { clusterFiles, listKeys } from '#probe/stored-files.ts'
 import { nameCluster, writeCommandLine } from '#site/options/command-line.ts'
 import { writeMoment } from '#site/options/moment.ts'
 import { type ClusterOptions, namesCluster } from '#site/options/options.ts'
@@ -103,7 +105,7 @@ export async function findRecorded(
 }
 
 async function listHistories(store: Store): Promise<History[]> {
-  const all: Period[] = listPeriods(await listKeys('history', '', { store }))
+  const all: Period[] = listPeriods(await listKeys(clusterFiles.history, '', { store }))
   return groupAlike(all, each => `${each.key} ${each.recorder}`).map(periods => {
     // Two runs at once may exceed the limits for a moment.
     let bytes = 0
@@ -142,7 +144,7 @@ export async function readLook(
   const problems: string[] = []
   const nearest = looks.toSorted(orderBy(each => Math.abs(each.time - time)))
   for (const { name, time: own } of nearest.slice(0, 2)) {
-    const text = await openStored('history', name, { store }).load()
+    const text = await openStored(clusterFiles.history, name, { store }).load()
     const read =
       text !== undefined
         ? readSavedLook(text)

@@ -1,9 +1,10 @@
 /** `--history`: the incidents of each cluster. */
 
-import { describeAge, formatTime } from '@lvs/checks/core'
+import { describeAge } from '@lvs/checks/core'
 import { version } from '@lvs/checks/runtime'
 import { paint, renderFacts } from '@lvs/plugin/runner'
 import { clean, count, joinWords } from '@lvs/plugin/text'
+import { formatTime } from '#core/time.ts'
 import { describeEdit, publishDifference, writeTime } from '#model/settings/words.ts'
 import type { ClusterOptions, StatusOptions } from '#site/options/options.ts'
 import type { TextStyle } from '../output/text.ts'

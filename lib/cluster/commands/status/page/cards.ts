@@ -1,7 +1,7 @@
 /** The card of a service, with its websites and servers. */
 
-import { namesOf } from '@lvs/checks/core'
 import { listSome } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
 import type { Service } from '#model/parts.ts'
 import type { Rates } from '#tell/rates.ts'
 import { abbreviateRates } from '#tell/words/rates.ts'

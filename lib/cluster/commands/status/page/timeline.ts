@@ -1,5 +1,6 @@
-import { describeAge, formatTime, uniqueBy } from '@lvs/checks/core'
+import { describeAge, uniqueBy } from '@lvs/checks/core'
 import { count } from '@lvs/plugin/text'
+import { formatTime } from '#core/time.ts'
 import { listStretches } from '#tell/words/stretches.ts'
 import { listEvents, type Moment, makeTimeline } from '#tell/words/timeline.ts'
 import type { Board, Run } from './board.ts'

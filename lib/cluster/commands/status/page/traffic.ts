@@ -1,7 +1,8 @@
 /** The way of the traffic, from the clients to the real servers. */
 
-import { namesOf, orderBy, unique } from '@lvs/checks/core'
+import { orderBy, unique } from '@lvs/checks/core'
 import { count, listSome } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
 import { nameKind } from '#model/trees.ts'
 import type { DirectorBox, Picture, VipGroup } from '../picture/picture.ts'
 import { isNoteworthy } from '../picture/services.ts'

@@ -1,7 +1,7 @@
 /** The top of the page: two verdicts, the cause, and one thing to do. */
 
-import { formatTime } from '@lvs/checks/core'
 import { count, shorten } from '@lvs/plugin/text'
+import { formatTime } from '#core/time.ts'
 import { type Cause, explainCause, identify } from '#tell/pager/causes.ts'
 import { describeStay } from '#tell/words/stay.ts'
 import type { NextStep } from '#tell/words/steps.ts'

@@ -1,10 +1,11 @@
 /** What to do about harm to real clients. */
 
 import { type Server, slowMs, spellLog, splitAddress } from '@lvs/checks/balancers'
-import { type Action, fix, look, namesOf, orElse, shortenKey, sumOf } from '@lvs/checks/core'
+import { type Action, fix, look, orElse, shortenKey, sumOf } from '@lvs/checks/core'
 import type { TableRow } from '@lvs/checks/simulation'
 import { joinWords } from '@lvs/plugin/text'
 import type { Witness } from '#balancers/traffic/verdict.ts'
+import { namesOf } from '#core/lists.ts'
 import { canDrain } from '#simulation/ipvs/drain.ts'
 import { poolsOf, type SimulatedPool } from '#simulation/ipvs/pool.ts'
 import { findProgramOfTree } from '../../hosts.ts'

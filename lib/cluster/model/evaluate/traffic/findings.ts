@@ -6,13 +6,13 @@ import {
   joinTraffic,
   listPoolNames,
   mayAlarm,
-  minSecondsForMail,
   nameWebsites,
   type Pool,
   type Website,
 } from '@lvs/checks/balancers'
 import { unique } from '@lvs/checks/core'
 import { showsStatus } from '#balancers/traffic/judge.ts'
+import { minSecondsForMail } from '#balancers/traffic/thresholds.ts'
 import type { Verdict } from '#balancers/traffic/verdict.ts'
 import type { Facts } from '../../facts.ts'
 import type { OwnTree } from '../../parts.ts'

@@ -1,8 +1,9 @@
 /** Reports the hosts whose packets get lost. An IPVS director only forwards packets, so its real servers show a loss there. */
 
-import { findHarm, type Harm, resentLimits, type Server, shareOf, splitAddress } from '@lvs/checks/balancers'
+import { findHarm, type Harm, type Server, shareOf, splitAddress } from '@lvs/checks/balancers'
 import { type Action, elsewhere, groupAlike, look, sumOf } from '@lvs/checks/core'
 import { formatCount, joinWords } from '@lvs/plugin/text'
+import { resentLimits } from '#balancers/traffic/thresholds.ts'
 import { describeWindow } from '#balancers/traffic/words.ts'
 import { clusterRules } from '#rules/cluster.ts'
 import type { View } from '#wire/answer.ts'

@@ -1,8 +1,9 @@
 /** Judges one pool, website or program, with what the earlier runs know about it. */
 
-import { mayBeOwn, minSecondsForMail, type Pool, presentSeconds, type Traffic } from '@lvs/checks/balancers'
+import { type Pool, presentSeconds, type Traffic } from '@lvs/checks/balancers'
 import { shorten } from '@lvs/plugin/text'
 import { judgePool, judgeWhole, type TrafficLimits, type TrafficQuestion } from '#balancers/traffic/judge.ts'
+import { mayBeOwn, minSecondsForMail } from '#balancers/traffic/thresholds.ts'
 import type { Verdict } from '#balancers/traffic/verdict.ts'
 import type { Snapshot } from '#wire/look.ts'
 import { measureSince } from '#wire/sighting-times.ts'

@@ -10,9 +10,10 @@ import {
   shareOf,
   tooLarge,
 } from '@lvs/checks/balancers'
-import { describeAge, namesOf, shortenKey, unique } from '@lvs/checks/core'
+import { describeAge, shortenKey, unique } from '@lvs/checks/core'
 import { formatCount, joinWords, plural, withVerb } from '@lvs/plugin/text'
 import { describeUnit, describeWait, describeWindow } from '#balancers/traffic/words.ts'
+import { namesOf } from '#core/lists.ts'
 import type { TrafficFinding } from './subject.ts'
 
 const mostNamed: number = 3

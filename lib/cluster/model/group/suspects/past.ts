@@ -1,7 +1,8 @@
 /** The changes in the journals of a look that somebody has made. */
 
-import { groupAlike, namesOf, unique } from '@lvs/checks/core'
+import { groupAlike, unique } from '@lvs/checks/core'
 import { ofHealth } from '#balancers/ipvs/settings.ts'
+import { namesOf } from '#core/lists.ts'
 import { findRule } from '#rules/rule-index.ts'
 import type { Change, SectionDifference } from '#wire/settings/pack.ts'
 import type { GoodLook } from '#wire/settings/schema.ts'

@@ -1,6 +1,6 @@
 /** Asks for one fault what has changed since it worked, and how the failing host differs from one that works. */
 
-import { namesOf } from '@lvs/checks/core'
+import { namesOf } from '#core/lists.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { Change, SectionDifference } from '#wire/settings/pack.ts'
 import type { GoodLook } from '#wire/settings/schema.ts'

@@ -1,6 +1,7 @@
 /** Our own requests come from one place, and only ask some pages. So a change may hurt clients although no check proves it. */
 import { sumPresent, type Traffic, usualLimit } from '@lvs/checks/balancers'
-import { parseAddress, wordOfSetting } from '@lvs/checks/core'
+import { parseAddress } from '@lvs/checks/core'
+import { wordOfSetting } from '#core/setting-values.ts'
 import type { Change } from '#wire/settings/pack.ts'
 import { isFailing, measureSilence } from '../../evidence/clients.ts'
 import type { OnHosts } from '../../settings/changes.ts'

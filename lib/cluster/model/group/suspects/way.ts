@@ -1,16 +1,10 @@
 /** The way of the clients that a fault hurts, or would hurt. */
 
 import { locateDefect, type Pool, type Server, splitAddress, sumPresent } from '@lvs/checks/balancers'
-import {
-  addressesOf,
-  namesOf,
-  type SettingKind,
-  shortenKey,
-  unique,
-  withoutChecksum,
-  wordOfSetting,
-} from '@lvs/checks/core'
+import { addressesOf, type SettingKind, shortenKey, unique } from '@lvs/checks/core'
 import type { Part } from '@lvs/checks/rules'
+import { namesOf } from '#core/lists.ts'
+import { withoutChecksum, wordOfSetting } from '#core/setting-values.ts'
 import { findRule, hasTrait } from '#rules/rule-index.ts'
 import type { SectionDifference } from '#wire/settings/pack.ts'
 import type { GoodLook } from '#wire/settings/schema.ts'

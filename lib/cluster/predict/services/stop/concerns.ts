@@ -1,6 +1,7 @@
-import { elsewhere, fix, look, namesOf, orElse, unique } from '@lvs/checks/core'
+import { elsewhere, fix, look, orElse, unique } from '@lvs/checks/core'
 import { findScheduler } from '@lvs/checks/parsers'
 import { count, joinWords, plural, withVerb } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import type { ServiceCourse } from '#simulation/ipvs/course.ts'

@@ -1,6 +1,6 @@
 /** A host as people type it for ssh. No part can begin with `-`, or contain a blank, a quote or a character that ssh expands. */
 
-import { type Endpoint, parseEndpoint } from './endpoint.ts'
+import { type Endpoint, parseEndpoint } from '@lvs/checks/core'
 
 export interface TypedHost extends Endpoint {
   readonly user: string | undefined
@@ -21,14 +21,4 @@ export function parseTypedHost(text: string): TypedHost | undefined {
   const endpoint: Endpoint | undefined = parseEndpoint(bare.slice(at + 1))
   if (endpoint === undefined || (user !== undefined && !userName.test(user))) return undefined
   return { ...endpoint, user, isSsh }
-}
-
-/** The host in a URL, in a path of scp, or in an address with a prefix length or with the end of a sentence. Only for advice. */
-export function guessHost(text: string): Endpoint | undefined {
-  const [part = ''] = text
-    .trim()
-    .replace(/^\w+:\/\//, '')
-    .split(/[/,;\s]/, 1)
-  const bare: string = part.slice(part.lastIndexOf('@') + 1).replace(/[.:]$/, '')
-  return parseEndpoint(bare) ?? parseEndpoint(bare.replace(/^\[([\d.]+)\]/, '$1'))
 }

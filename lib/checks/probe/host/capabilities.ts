@@ -1,0 +1,18 @@
+import { fix } from '#core/action.ts'
+import { noteGap } from '../gaps.ts'
+import { failure, valueIfOk } from '../outcome.ts'
+import type { Asking } from './filter-program.ts'
+import { readTextFile } from './text-file.ts'
+
+/** Whether this user can read the rules of packet filters: CAP_NET_ADMIN is bit 12 of CapEff. */
+export async function mayAdminister(probes: Asking): Promise<boolean> {
+  if (probes.door !== undefined) return true
+  const status = await readTextFile('/proc/self/status', 65_536, probes)
+  const [, digits] = /^CapEff:\s*([0-9a-f]+)\n/m.exec(valueIfOk(status) ?? '') ?? []
+  if (digits !== undefined) return (BigInt(`0x${digits}`) & 0x1000n) !== 0n
+  if (status.ok || status.kind !== 'missing') {
+    const text = '/proc/self/status does not show whether this user may read it'
+    noteGap('the packet filter', failure('malformed', text, [fix('Use --firewall')]), probes)
+  }
+  return false
+}

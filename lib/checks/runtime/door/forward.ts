@@ -1,0 +1,13 @@
+import type { Signal } from '@lvs/plugin'
+import type { Result } from '@lvs/plugin/runner'
+import type { DoorRequest, Unanswered } from './ask.ts'
+import { hasDoor } from './settings.ts'
+
+/** Sends a call to the door without loading a check. Returns undefined if this user has no door. */
+export async function forwardCall(
+  request: DoorRequest,
+  seconds: number,
+  signal: Signal,
+): Promise<Result | Unanswered | undefined> {
+  return hasDoor() ? (await import('./ask.ts')).callDoor(request, seconds, signal) : undefined
+}

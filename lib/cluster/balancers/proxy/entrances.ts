@@ -1,0 +1,17 @@
+import { type Entrance, findProxies, listPoolNames } from '@lvs/checks/balancers'
+import type { Probes } from '@lvs/checks/probe'
+import type { Deadline } from '@lvs/plugin'
+
+export async function listEntrances(probes: Probes, deadline: Deadline): Promise<Entrance[]> {
+  return (await findProxies(probes, deadline)).flatMap(({ config }) =>
+    config.ok ? config.value.entrances : [],
+  )
+}
+
+/** The ports on each address that lead to pools. */
+export function listProxiedPorts(all: readonly Entrance[]): number[] {
+  const ports = all.flatMap(({ address, websites, ports: [port] }) =>
+    address || listPoolNames(websites).length === 0 || port > 65_535 ? [] : port,
+  )
+  return [...new Set(ports)]
+}

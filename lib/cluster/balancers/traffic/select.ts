@@ -1,0 +1,34 @@
+/** Selects the traffic of one source, of one server, or a share of it. */
+
+import type { Stretch, Traffic, TrafficSource } from '@lvs/checks/balancers'
+
+/** The traffic of a real server in one virtual server. */
+export interface ServerTraffic {
+  /** As formatService() writes it. */
+  readonly service: string
+  /** `192.0.2.21:80` */
+  readonly server: string
+  readonly traffic: readonly Traffic[]
+}
+
+export function listByServer(all: Iterable<readonly [key: string, Traffic]>): ServerTraffic[] {
+  return [...Map.groupBy(all, ([key]) => key)].map(([key, own]) => {
+    const [service = '', server = ''] = key.split('\n')
+    return { service, server, traffic: own.map(([, traffic]) => traffic) }
+  })
+}
+
+export function scaleTraffic(traffic: Traffic, factor: number): Traffic {
+  const stretches: Stretch[] = traffic.stretches.map(each => ({
+    ...each,
+    requests: Math.round(each.requests * factor),
+    failed: Math.round(each.failed * factor),
+  }))
+  return { ...traffic, stretches }
+}
+
+/** The source that shows most about the requests. */
+export function chooseTraffic(all: readonly Traffic[] = []): Traffic | undefined {
+  const order: readonly TrafficSource[] = ['log', 'counters', 'connections']
+  return order.flatMap(source => all.find(each => each.source === source) ?? [])[0]
+}

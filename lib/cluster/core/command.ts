@@ -1,0 +1,26 @@
+/** What all commands of lvs-checks share: their option parser, and their UNKNOWN results. */
+
+import { programService } from '@lvs/checks/core'
+import { synonyms } from '@lvs/checks/runtime'
+import { exitCodes, type Table } from '@lvs/plugin'
+import { type Parsed, parseOptions, type Result, renderLine } from '@lvs/plugin/runner'
+import { advise, quote } from '@lvs/plugin/text'
+
+export function unknownCheck(name: string, names: readonly string[], noun = 'check'): Result {
+  const advice: string = advise(name, names, 'lvs-checks --help lists them')
+  return reportUnknown(`unknown ${noun} ${quote(name)}, ${advice}`)
+}
+
+/** The result if the program itself cannot continue, outside of any check. */
+export function reportUnknown(text: string): Result {
+  return { exitCode: exitCodes.UNKNOWN, stdout: renderLine(programService, 'UNKNOWN', text) }
+}
+
+/** Parses the options of a command. For an unknown one, it suggests the option that has this meaning. */
+export function parseCommand<T extends Table>(
+  table: T,
+  argv: readonly string[],
+  positional?: string,
+): Parsed<T> {
+  return parseOptions(table, argv, positional, synonyms)
+}

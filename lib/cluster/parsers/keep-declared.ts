@@ -1,0 +1,45 @@
+import { itemsOfLists, type TypeOf } from '@lvs/checks/parsers'
+import * as z from 'zod'
+
+/** A copy with only the keys that the schema declares, at every depth. Unlike parse(), it refuses no value. */
+export function keepDeclared<Schema extends z.ZodType>(
+  schema: Schema,
+  value: TypeOf<Schema>,
+): TypeOf<Schema> {
+  return keepKeys(schema, value) as TypeOf<Schema>
+}
+
+type Keeper = (value: object) => unknown
+
+/** A large cluster has thousands of equal blocks, so each schema is only inspected once. */
+const keepers = new WeakMap<z.core.$ZodType, Keeper>()
+
+function keepKeys(schema: z.core.$ZodType, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value
+  return keepers.getOrInsertComputed(schema, makeKeeper)(value)
+}
+
+/** An object in a place where the schema has none is dropped. The options of a union must differ in `kind`. */
+function makeKeeper(schema: z.core.$ZodType): Keeper {
+  const { def, parent } = (schema as z.core.$ZodTypes)._zod
+  const item = def.type === 'array' ? def.element : itemsOfLists.get(parent ?? schema)
+  if (item !== undefined)
+    return value => (Array.isArray(value) ? value.map(each => keepKeys(item, each)) : undefined)
+  if (def.type === 'optional' || def.type === 'catch') return makeKeeper(def.innerType)
+  if (def.type === 'pipe') return makeKeeper(def.in)
+  if (def.type === 'union')
+    return value => {
+      const option = def.options.find(each => each._zod.propValues?.kind?.has(Reflect.get(value, 'kind')))
+      return option && keepKeys(option, value)
+    }
+  if (def.type !== 'object') return () => undefined
+  const fields = Object.entries(def.shape).map(([key, inner]) => ({ key, inner }))
+  return (value: Partial<Record<string, unknown>>) => {
+    const kept: Record<string, unknown> = {}
+    for (const { key, inner } of fields) {
+      const found = keepKeys(inner, value[key])
+      if (found !== undefined) kept[key] = found
+    }
+    return kept
+  }
+}

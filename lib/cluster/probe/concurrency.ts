@@ -1,0 +1,25 @@
+import { Turns, waitAtMost, waitUntilIdle } from '@lvs/checks/probe'
+
+const atOnce = 12
+
+/** Milliseconds. A check that takes longer only waits for the network, and must not hold up the others. */
+const patience = 100
+
+/** The same if this process has nothing else to do. */
+const idlePatience = 20
+
+/** Works on all items, but begins only a few at a time. The results are in the order of the items. */
+export async function runInTurns<Item, Result>(
+  items: readonly Item[],
+  work: (item: Item) => Promise<Result>,
+): Promise<Result[]> {
+  const results: Promise<Result>[] = []
+  const turns = new Turns(atOnce)
+  const begin = (item: Item) => {
+    const result = work(item)
+    results.push(result)
+    return waitUntilIdle(idlePatience, waitAtMost(patience, result))
+  }
+  await Promise.all(items.map(item => turns.run(() => begin(item))))
+  return Promise.all(results)
+}

@@ -1,0 +1,42 @@
+import { formatService, unique } from '@lvs/checks/core'
+import { formats, readEndpoint } from '@lvs/checks/parsers'
+import { askProgram, type Probes, readKernelCounters } from '@lvs/checks/probe'
+import type { Deadline } from '@lvs/plugin'
+
+/** The connections in the output of `ss -Htn state established`, for each local address and port as formatService() writes them. */
+export function parseEstablished(text: string): ReadonlyMap<string, number> {
+  const written = new Map<string, number>()
+  for (const line of text.split('\n')) {
+    const [, , local = ''] = line.split(/ +/, 3)
+    written.set(local, (written.get(local) ?? 0) + 1)
+  }
+  const counts = new Map<string, number>()
+  for (const [local, number] of written) {
+    const socket = readEndpoint('tcp', local)
+    const key = socket && formatService({ kind: 'address', ...socket })
+    if (key !== undefined) counts.set(key, (counts.get(key) ?? 0) + number)
+  }
+  return counts
+}
+
+/** Of the whole host. With more, counting them would cost more than all checks together. */
+const mostConnections = 20_000
+
+/**
+ * The established connections of the services on these TCP ports, by formatService(). undefined if the host has too many, or
+ * if ss fails. The kernel skips the connections of other ports.
+ */
+export async function countConnections(
+  ports: readonly number[],
+  probes: Pick<Probes, 'command' | 'readFile'>,
+  deadline: Deadline,
+): Promise<ReadonlyMap<string, number> | undefined> {
+  const all = (await readKernelCounters(['snmp'], probes)).get('CurrEstab')
+  if (all === undefined || all > mostConnections) return undefined
+  const filter: string = unique(ports)
+    .map(port => `sport = :${port}`)
+    .join(' or ')
+  const words: string[] = ['ss', '-Htn', 'state', 'established', filter]
+  const output = await askProgram(words, formats.established, { command: probes.command }, deadline)
+  return output.ok ? parseEstablished(output.value) : undefined
+}

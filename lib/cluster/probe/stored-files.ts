@@ -1,0 +1,65 @@
+/** This table declares each file that the cluster saves for later runs. The names are released, so they never change. */
+
+import { type Declaration, type ListedFile, nameFile, noteGap, type Storing } from '@lvs/checks/probe'
+import { storeGap } from '@lvs/plugin/runner'
+import { clusterLimits } from '#core/limits.ts'
+
+const MB: number = 1_000_000
+const hour: number = 3_600_000
+const day: number = 24 * hour
+
+export const clusterFiles = {
+  // Agents save these files.
+  /** Two builds may have the same version, so a description does not stay for ever. */
+  ownDescription: { name: 'own-description', schema: 'text', readers: 'owner', lifetime: hour },
+  ownSettings: {
+    name: 'own-settings-*',
+    schema: 'text',
+    readers: 'owner',
+    maxBytes: clusterLimits.unpackedSettings,
+  },
+
+  // The monitoring host saves these files.
+  description: { name: '*', schema: 'text', readers: 'monitoring' },
+  descriptionCalls: { name: '*-calls', schema: 'text', readers: 'monitoring' },
+  nrpeVersion: { name: 'nrpe-*', schema: 'text', readers: 'monitoring' },
+  /** root pastes this command. */
+  objectsCommand: { name: '*', schema: 'text', readers: 'not root' },
+  usedPools: { name: 'pools-*', schema: 'wire', readers: 'monitoring' },
+  settings: {
+    name: 'settings-*',
+    schema: 'wire',
+    readers: 'monitoring',
+    lifetime: clusterLimits.journalDays * day,
+  },
+  /** An agent may be silent for a while, so an answer outlasts its request. */
+  websites: { name: 'websites-*', schema: 'wire', readers: 'owner', lifetime: 3 * day, maxBytes: 16 * MB },
+  certificates: { name: 'certificates-*', schema: 'wire', readers: 'owner', maxBytes: 16 * MB },
+  /** Snapshots and outputs for the other services. Each reader limits their age with --shared. */
+  shared: { name: '*', schema: 'text', readers: 'owner', maxBytes: 64 * MB },
+  /** The history and the pager keep a limited number of files. */
+  history: { name: 'history.*', schema: 'text', readers: 'owner', maxBytes: 8 * MB },
+  pager: { name: 'pager.*', schema: 'text', readers: 'owner' },
+  /** Two runs may end in the wrong order. Most kinds of sightings expire sooner. */
+  sightings: {
+    name: 'sightings-*',
+    schema: 'wire',
+    readers: 'monitoring',
+    lifetime: 30 * day,
+    maxAhead: 60_000,
+    maxBytes: 8 * MB,
+  },
+
+  // Only 0.12.0 saves these files. A run without sightings loads them.
+  spells: { name: 'spells-*', schema: 'wire', readers: 'monitoring' },
+  onsets: { name: 'last-look-*', schema: 'wire', readers: 'monitoring' },
+  outages: { name: 'outages-*', schema: 'wire', readers: 'monitoring' },
+  replicas: { name: 'replicas-*', schema: 'wire', readers: 'monitoring' },
+} as const satisfies Record<string, Declaration>
+
+/** Lists the files whose keys begin like this. Each `name` is a key for openStored(). */
+export async function listKeys(kind: Declaration, start: string, probes: Storing): Promise<ListedFile[]> {
+  const prefix: string = nameFile(kind, '')
+  const files = await probes.store.list(prefix + start, problem => noteGap(storeGap, problem, probes))
+  return files.map(each => ({ ...each, name: each.name.slice(prefix.length) }))
+}
