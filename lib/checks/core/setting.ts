@@ -1,4 +1,4 @@
-/** The settings of a host, as named values. compare-settings.ts compares them. */
+/** The settings of a host, as named values. */
 import { makeChecksum } from './checksum.ts'
 
 export const settingKinds = [
