@@ -2,7 +2,7 @@
 import { execFile, spawn } from 'node:child_process'
 import { cpus, loadavg, release } from 'node:os'
 import { fileURLToPath } from 'node:url'
-import { parseArgs, promisify } from 'node:util'
+import { promisify } from 'node:util'
 import { findProgram } from '../lib/checks/probe/programs/command.ts'
 import { stayOffline } from '../test/support/offline.ts'
 import { commandsOf, type Plan, planBench } from './bench/commands.ts'
@@ -30,6 +30,7 @@ import { measureStatus } from './bench/status.ts'
 import { judgeStatus, renderStatus, type Timing } from './bench/status-report.ts'
 import { benchWebsites } from './bench/websites.ts'
 import { benchWhatIf } from './bench/what-if.ts'
+import { readOptions } from './options.ts'
 
 const help = `npm run bench [-- OPTIONS]
 
@@ -67,26 +68,24 @@ const parts = [
 const script = (name: string) => fileURLToPath(new URL(`bench/${name}`, import.meta.url))
 
 stayOffline()
-process.exitCode = await main(process.argv.slice(2))
+process.exitCode = await main()
 
-async function main(words: string[]): Promise<number> {
+async function main(): Promise<number> {
   try {
-    const options = {
-      rounds: { type: 'string' },
-      single: { type: 'boolean', default: false },
-      short: { type: 'boolean', default: false },
-      status: { type: 'boolean', default: false },
-      large: { type: 'boolean', default: false },
-      connections: { type: 'boolean', default: false },
-      'what-if': { type: 'boolean', default: false },
-      websites: { type: 'boolean', default: false },
-      footprint: { type: 'boolean', default: false },
-      only: { type: 'string', multiple: true },
-      minutes: { type: 'string' },
-      release: { type: 'string' },
-      help: { type: 'boolean', default: false },
-    } as const
-    const { values } = parseArgs({ args: words, options })
+    const { values } = readOptions(help, {
+      rounds: 'string',
+      single: 'flag',
+      short: 'flag',
+      status: 'flag',
+      large: 'flag',
+      connections: 'flag',
+      'what-if': 'flag',
+      websites: 'flag',
+      footprint: 'flag',
+      only: 'list',
+      minutes: 'string',
+      release: 'string',
+    })
     const rounds = Number(values.rounds ?? (values.short ? 201 : 31))
     if (!Number.isInteger(rounds) || rounds < 3) throw new Error(`--rounds ${values.rounds}: use 3 or more`)
     const chosen: string[] = parts.filter(name => values[name])
@@ -95,8 +94,7 @@ async function main(words: string[]): Promise<number> {
       throw new Error('--only and --minutes require --footprint')
     if (!values.footprint && !values.large && values.release !== undefined)
       throw new Error('--release requires --footprint or --large')
-    if (values.help) process.stdout.write(help)
-    else if (values['what-if']) process.stdout.write(benchWhatIf())
+    if (values['what-if']) process.stdout.write(benchWhatIf())
     else if (values.websites) process.stdout.write(await benchWebsites())
     else if (values.footprint) await benchFootprint(values)
     else if (values.status) await benchStatus(measureStatus)
@@ -127,9 +125,9 @@ async function benchStatus(measure: () => Promise<Timing[]>): Promise<void> {
 }
 
 interface FootprintOptions {
-  readonly only?: readonly string[]
-  readonly minutes?: string
-  readonly release?: string
+  readonly only: readonly string[] | undefined
+  readonly minutes: string | undefined
+  readonly release: string | undefined
 }
 
 async function benchFootprint({ only, minutes = '10', release }: FootprintOptions): Promise<void> {

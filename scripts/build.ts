@@ -3,7 +3,7 @@
 import { execFile } from 'node:child_process'
 import { copyFileSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import { parseArgs, promisify } from 'node:util'
+import { promisify } from 'node:util'
 import { Turns } from '../lib/checks/probe/turns.ts'
 import { packPages, pagesAsset, readPages } from '../lib/cluster/commands/explain/pages.ts'
 import { registry } from '../lib/cluster/registry.ts'
@@ -36,6 +36,7 @@ import { isCurrent, makeWorkFolder, program, publish, writeStamp } from './build
 import type { PackOrder } from './build/pack.ts'
 import { hashSources } from './build/sources.ts'
 import { listCaches } from './build/warm-calls.ts'
+import { readOptions } from './options.ts'
 
 const help = `npm run build [-- OPTIONS]
 
@@ -64,13 +65,11 @@ interface Parts {
   readonly seaMain: string
 }
 
-process.exitCode = await main(process.argv.slice(2))
+process.exitCode = await main()
 
-async function main(words: string[]): Promise<number> {
+async function main(): Promise<number> {
   try {
-    const options = parseWords(words)
-    if (options === 'help') process.stdout.write(help)
-    else await build(options)
+    await build(chooseOptions())
     return 0
   } catch (error) {
     const text = error instanceof Error ? error.message : String(error)
@@ -79,17 +78,9 @@ async function main(words: string[]): Promise<number> {
   }
 }
 
-function parseWords(words: string[]): Options | 'help' {
-  const flag = { type: 'boolean', default: false } as const
-  const arch = { type: 'string', default: process.arch } as const
-  let values: { separate: boolean; quiet: boolean; help: boolean; arch: string }
-  try {
-    values = parseArgs({ args: words, options: { separate: flag, quiet: flag, help: flag, arch } }).values
-  } catch (error) {
-    throw new BuildProblem(`${(error as Error).message.split('. ')[0]}, see npm run build -- --help`)
-  }
-  if (values.help) return 'help'
-  const chosen = architectures.find(each => each === values.arch)
+function chooseOptions(): Options {
+  const { values } = readOptions(help, { separate: 'flag', quiet: 'flag', arch: 'string' })
+  const chosen = architectures.find(each => each === (values.arch ?? process.arch))
   if (chosen === undefined) throw new BuildProblem(`--arch ${values.arch}: use x64 or arm64`)
   return { separate: values.separate, quiet: values.quiet, arch: chosen }
 }

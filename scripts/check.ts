@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process'
+import { readOptions } from './options.ts'
 
 /** `npm run check` runs the checks that need neither root nor packages, quick ones first. `--static` omits the tests. */
 const steps: readonly (readonly [what: string, ...command: string[]])[] = [
@@ -11,8 +12,8 @@ const steps: readonly (readonly [what: string, ...command: string[]])[] = [
   ['npm test', process.execPath, 'scripts/test.ts', 'plain'],
 ]
 
-const quick = process.argv.includes('--static')
-for (const [what, command = '', ...words] of quick ? steps.slice(0, -1) : steps) {
+const { values } = readOptions('npm run check [-- --static]', { static: 'flag' })
+for (const [what, command = '', ...words] of values.static ? steps.slice(0, -1) : steps) {
   console.log(`== ${what}`)
   const { status } = spawnSync(command, words, { stdio: 'inherit' })
   if (status !== 0) {

@@ -20,6 +20,7 @@ import { renderPermissionsPage } from './generate/permissions-page.ts'
 import { renderRemoteCommands } from './generate/remote-commands.ts'
 import { renderOverviews, updateRulePages } from './generate/rule-pages.ts'
 import { renderSiteSchema } from './generate/site-schema.ts'
+import { readOptions } from './options.ts'
 
 /**
  * `npm run generate` writes every file that is made from the option tables, and package-lock.json without `engines`;
@@ -125,8 +126,9 @@ export function updateFiles(files: ReadonlyMap<string, string>, folder: string =
 }
 
 if (import.meta.main) {
+  const { values } = readOptions('npm run generate [-- --check]', { check: 'flag' })
   const files = await generateFiles()
-  if (process.argv.includes('--check')) {
+  if (values.check) {
     const stale = findStale(files)
     for (const path of stale) console.log(`${path} is out of date, run: npm run generate`)
     process.exitCode = stale.length > 0 ? 1 : 0

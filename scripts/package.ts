@@ -3,10 +3,10 @@ import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, relative, resolve } from 'node:path'
-import { parseArgs } from 'node:util'
 import { root } from './build/bundle.ts'
 import { type Architecture, architectures, BuildProblem, findStrip } from './build/node-runtime.ts'
 import { program, sha256, sums } from './build/output.ts'
+import { readOptions } from './options.ts'
 import { makeDeb } from './package/deb.ts'
 import { packageName, readRelease } from './package/release.ts'
 import { makeRpm } from './package/rpm.ts'
@@ -34,13 +34,11 @@ interface Options {
   readonly output: string
 }
 
-process.exitCode = await main(process.argv.slice(2))
+process.exitCode = await main()
 
-async function main(words: string[]): Promise<number> {
+async function main(): Promise<number> {
   try {
-    const options = parseWords(words)
-    if (options === 'help') process.stdout.write(help)
-    else await makePackages(options)
+    await makePackages(chooseOptions())
     return 0
   } catch (error) {
     process.stderr.write(`package: ${error instanceof Error ? error.message : String(error)}\n`)
@@ -48,12 +46,8 @@ async function main(words: string[]): Promise<number> {
   }
 }
 
-function parseWords(words: string[]): Options | 'help' {
-  const flag = { type: 'boolean', default: false } as const
-  const word = { type: 'string' } as const
-  const options = { arch: word, format: word, to: word, fast: flag, help: flag }
-  const { values } = parseArgs({ args: words, options })
-  if (values.help) return 'help'
+function chooseOptions(): Options {
+  const { values } = readOptions(help, { arch: 'string', format: 'string', to: 'string', fast: 'flag' })
   return {
     archs: choose('arch', architectures, values.arch),
     formats: choose('format', formats, values.format),

@@ -3,8 +3,10 @@
 import { execFileSync, spawnSync } from 'node:child_process'
 import { findProgram } from '../lib/checks/probe/programs/command.ts'
 import { type Requirement, requirements, requirementsOfTier } from '../test/support/requirements.ts'
+import { readOptions } from './options.ts'
 
-const tiers: string[] = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(requirementsOfTier)
+const { positionals } = readOptions('npm run test:prepare [-- TIER...]', {}, Infinity)
+const tiers: string[] = positionals.length > 0 ? positionals : Object.keys(requirementsOfTier)
 const needed = new Set<string>(
   tiers.flatMap(tier => requirementsOfTier[tier] ?? fail(`unknown tier '${tier}'`)),
 )

@@ -3,9 +3,11 @@ import { spawnSync } from 'node:child_process'
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { root } from './build/bundle.ts'
+import { readOptions } from './options.ts'
 import { readFirstSection } from './release/changelog.ts'
 import { findObstacles } from './release/obstacles.ts'
 
+readOptions('npm run release', {})
 process.exitCode = main()
 
 function main(): number {

@@ -3,13 +3,15 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { renderRuns, setClock, startBrowser } from '../test/cluster/commands/status/pages.ts'
 import { readWallScene, writeWallScene } from '../test/lab/wall/wall.ts'
+import { readOptions } from './options.ts'
 import { encodePalettePng } from './palette-png.ts'
 
 const [width, height] = [1440, 810]
 const path = join(import.meta.dirname, '../docs/status.png')
 
+const { values } = readOptions('npm run record -- screenshot [--record]', { record: 'flag' })
 process.env.TZ = 'UTC'
-if (process.argv.includes('--record')) {
+if (values.record) {
   const { playWallScene } = await import('../test/lab/wall/play.ts')
   writeWallScene(await playWallScene())
 }

@@ -9,6 +9,7 @@ import { globSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs
 import { join } from 'node:path'
 import { type BareHost, makeBareHost } from '../test/support/bare-host.ts'
 import { describeMissing } from '../test/support/requirements.ts'
+import { readOptions } from './options.ts'
 
 /** These tests start other programs, or depend on their user or on the machine's network. */
 const usingSystem: readonly string[] = [
@@ -48,12 +49,9 @@ const dropRights: readonly string[] = ['setpriv', '--bounding-set=-all', '--inh-
 const verifyRights: string = `grep -q '^CapEff:.0*$' /proc/self/status && ! unshare --user true 2>/dev/null ||
   { echo 'root still has a capability, or may make a namespace' >&2; exit 1; }`
 
-const given: string[] = process.argv.slice(2)
-const named: string[] = given.filter(word => word !== '--built' && word !== '--all')
-process.exitCode = await main(
-  named.length > 0 || given.includes('--all') ? named : usingSystem,
-  given.includes('--built'),
-)
+const usage: string = 'node scripts/test-bare.ts [--all] [--built] [TEST...] [-- VITEST-OPTION...]'
+const { values, positionals } = readOptions(usage, { all: 'flag', built: 'flag' }, Infinity)
+process.exitCode = await main(positionals.length > 0 || values.all ? positionals : usingSystem, values.built)
 
 async function main(words: readonly string[], isBuilt: boolean): Promise<number> {
   const missing = describeMissing(['root', 'ip', 'bareRoot'])

@@ -2,7 +2,9 @@
 import { spawnSync } from 'node:child_process'
 import { randomInt } from 'node:crypto'
 import { globSync, readFileSync } from 'node:fs'
+import { readOptions } from './options.ts'
 
+readOptions('[TEST_SEED=N] npm run oracle -- seeds', {})
 const seed: string = process.env.TEST_SEED ?? String(randomInt(2, 1e6))
 const isRandom = (path: string): boolean => /'fast-check'|TEST_SEED/.test(readFileSync(path, 'utf8'))
 const files: string[] = globSync('test/**/*.test.ts').filter(isRandom)

@@ -3,8 +3,6 @@
  * without streams. It must always exit with 0 to 3, print its result in the first line, and leave no files behind.
  * Only a failed write may appear on stderr.
  *
- *     node scripts/verify-binary.ts [--sample] [DIR]
- *
  * All checks share the code that handles the environment. So --sample tries each environment with only a few calls.
  */
 import { spawn } from 'node:child_process'
@@ -14,11 +12,11 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { text } from 'node:stream/consumers'
-import { parseArgs } from 'node:util'
 import { Turns } from '../lib/checks/probe/turns.ts'
 import { type BinaryCase, listCalls, listMoreCalls } from './build/binary-cases.ts'
 import { bare, type Environment, hostile } from './build/hostile-environments.ts'
 import { program } from './build/output.ts'
+import { readOptions } from './options.ts'
 
 interface Ended {
   readonly exitCode: number | null
@@ -31,10 +29,8 @@ interface Ended {
 /** A process that runs longer than this hangs, however busy the machine is. */
 const patience = 60_000
 const verdict = /^[A-Z][A-Z ]* (OK|WARNING|CRITICAL|UNKNOWN) - \S/
-const { values, positionals } = parseArgs({
-  options: { sample: { type: 'boolean' } },
-  allowPositionals: true,
-})
+const usage: string = 'node scripts/verify-binary.ts [--sample] [DIR]'
+const { values, positionals } = readOptions(usage, { sample: 'flag' }, 1)
 const dist = resolve(positionals[0] ?? 'dist')
 
 process.exitCode = await main()

@@ -1,6 +1,7 @@
 /** `npm run record -- shared-causes`: breaks the ways from a pair with HAProxy to its back ends, and saves a look of each scene. */
 
 import { appendFileSync, writeFileSync } from 'node:fs'
+import { readOptions } from '../../scripts/options.ts'
 import { writeTexts } from '../lab/runner/look-files.ts'
 import {
   authority,
@@ -13,6 +14,8 @@ import {
 import { Pair } from '../lab/topologies/pair/pair.ts'
 import { askHaproxy, reloadHaproxy, section, untilStat, withHaproxy } from '../lab/topologies/pair/proxies.ts'
 import { makeIdentity } from '../support/certificate.ts'
+
+readOptions('npm run record -- shared-causes', {})
 
 /** Each pool has the website NAME.example.com. r1 has all these addresses. */
 const pools: Readonly<Record<string, readonly string[]>> = {

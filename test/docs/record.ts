@@ -1,4 +1,6 @@
 /** `npm run record -- examples`: saves the looks from which examples.test.ts makes the examples of the manual. */
+
+import { readOptions } from '../../scripts/options.ts'
 import { writeTexts } from '../lab/runner/look-files.ts'
 import type { Host } from '../support/hosts/host.ts'
 import type { BootedHost } from '../support/hosts/systemd.ts'
@@ -9,6 +11,8 @@ import { printedStep } from './guide.ts'
 import { makeLvsCluster } from './lvs-cluster.ts'
 import { nagios } from './monitoring-system.ts'
 import { makeStockCluster } from './stock-cluster.ts'
+
+readOptions('npm run record -- examples', {})
 
 const looks = new Map<string, string>()
 

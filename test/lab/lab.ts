@@ -1,7 +1,7 @@
 /** npm run lab: plays scenarios on real hosts. */
 import { writeFileSync } from 'node:fs'
 import { posix } from 'node:path'
-import { parseArgs } from 'node:util'
+import { readOptions } from '../../scripts/options.ts'
 import { stayOffline } from '../support/offline.ts'
 import { describeMissing } from '../support/requirements.ts'
 import { buildGuest } from './machine/build.ts'
@@ -55,29 +55,26 @@ try {
 }
 
 async function main(): Promise<number> {
-  const flag = { type: 'boolean' } as const
-  const { values, positionals } = parseArgs({
-    allowPositionals: true,
-    options: {
-      ...{
-        help: flag,
-        list: flag,
-        replay: flag,
-        record: flag,
-        missing: flag,
-        quick: flag,
-        thorough: flag,
-        shell: flag,
-      },
-      only: { type: 'string' },
-      run: { type: 'string', multiple: true },
+  const { values, positionals } = readOptions(
+    usage,
+    {
+      list: 'flag',
+      replay: 'flag',
+      record: 'flag',
+      missing: 'flag',
+      quick: 'flag',
+      thorough: 'flag',
+      shell: 'flag',
+      only: 'string',
+      run: 'list',
     },
-  })
+    Infinity,
+  )
   const { only, quick: isQuick, thorough: isThorough } = values
   if (only !== undefined && only !== 'checks' && only !== 'status')
     throw new Error('--only: expected checks or status')
   if (only === 'checks' && values.record) throw new Error('--record needs the answer of status')
-  if (values.help || (positionals.length === 0 && !values.list && !values.shell)) {
+  if (positionals.length === 0 && !values.list && !values.shell) {
     say(usage)
     return 0
   }

@@ -9,6 +9,7 @@ import { renderUnit } from '../../lib/cluster/commands/door/unit.ts'
 import { formats } from '../../lib/cluster/commands/objects/files.ts'
 import { answerSchema } from '../../lib/cluster/wire/read-answer.ts'
 import { writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
+import { readOptions } from '../../scripts/options.ts'
 import { describeConfig } from '../cluster/description/support.ts'
 import { recorded } from '../lab/runner/recorded.ts'
 import { directorConfig } from '../lab/topologies/lvs/config.ts'
@@ -25,6 +26,7 @@ const folder = join(fixtures, version)
 /** The generated files contain the path of the site file, which must not show the folder of this checkout. */
 const sites = '/tmp/lvs-checks-sites'
 
+readOptions('npm run record -- release', {})
 stayOffline()
 if (existsSync(folder)) {
   console.error(`Version ${version} is recorded already. Raise the version in package.json.`)

@@ -3,6 +3,7 @@
  * It writes what keepalived has logged and built.
  */
 import { writeFileSync } from 'node:fs'
+import { readOptions } from '../../../scripts/options.ts'
 import { bootGuest, type Guest } from '../../lab/machine/guest.ts'
 import { certificate } from '../../lab/topologies/lvs/certificates.ts'
 import { shell, startService, write } from '../../lab/topologies/lvs/cluster.ts'
@@ -39,11 +40,11 @@ async function record(guest: Guest, config: string): Promise<Recording> {
   }
 }
 
+const { positionals: chosen } = readOptions('npm run record -- habits [NAME...]', {}, Infinity)
 await using guest = await bootGuest()
 await makeLabHosts(guest)
 for (const server of ['r1', 'r2'])
   await shell(guest, server, `${write('/run/tls.pem', certificate(90))}${startService()}`)
-const chosen: readonly string[] = process.argv.slice(2)
 const before = readRecordings()
 const recordings: Record<string, Recording | undefined> = {}
 for (const [name, habit] of Object.entries({ ...harmless, ...mistakes })) {

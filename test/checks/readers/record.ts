@@ -1,5 +1,6 @@
 /** `npm run record -- readers [PATTERN]`: plays each situation with a matching title, and saves what the check reads. */
 import { writeFileSync } from 'node:fs'
+import { readOptions } from '../../../scripts/options.ts'
 import { buildGuest } from '../../lab/machine/build.ts'
 import { bootGuest } from '../../lab/machine/guest.ts'
 import { settle, startCluster } from '../../lab/topologies/lvs/cluster.ts'
@@ -8,9 +9,10 @@ import { bundleRecorder } from './bundle.ts'
 import { type Recording, readRecordings, writeRecordings } from './recording.ts'
 import { type Situation, situations } from './situations.ts'
 
+const [pattern = ''] = readOptions('npm run record -- readers [PATTERN]', {}, 1).positionals
 const recorder = await bundleRecorder()
 const recordings = readRecordings()
-const chosen = Object.entries(situations).filter(([title]) => new RegExp(process.argv[2] ?? '').test(title))
+const chosen = Object.entries(situations).filter(([title]) => new RegExp(pattern).test(title))
 
 /** @param start the command that runs the recorder on this host */
 async function record(

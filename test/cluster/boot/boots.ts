@@ -1,24 +1,21 @@
-/** `npm run oracle -- boots [COUNT] [--seed N] [--verbose]` lets real boots judge `what-if --reboot`. It needs root. */
+/** `npm run oracle -- boots` lets real boots judge `what-if --reboot`. It needs root. */
 import { randomInt } from 'node:crypto'
-import { parseArgs } from 'node:util'
+import { readOptions } from '../../../scripts/options.ts'
 import { stayOffline } from '../../support/offline.ts'
 import { makeManagers } from './managers.ts'
 import { isFalse, playBoot, type Result } from './trial.ts'
 
-const layer: string = await makeManagers()
-stayOffline()
+const usage: string = `npm run oracle -- boots [COUNT] [--seed N] [--verbose]
 
-const { values, positionals } = parseArgs({
-  allowPositionals: true,
-  options: {
-    seed: { type: 'string', default: String(randomInt(1_000_000)) },
-    /** Also print each setup that works although the agent has not found it. */
-    verbose: { type: 'boolean' },
-  },
-})
-const [count, seed] = [Number(positionals[0] ?? 40), Number(values.seed)]
+  --verbose  also prints each setup that works although the agent has not found it`
+
+const { values, positionals } = readOptions(usage, { seed: 'string', verbose: 'flag' }, 1)
+const [count, seed] = [Number(positionals[0] ?? 40), Number(values.seed ?? randomInt(1_000_000))]
 if (!Number.isInteger(count) || count < 1 || !Number.isInteger(seed))
   throw new Error('COUNT and --seed must be whole numbers')
+
+const layer: string = await makeManagers()
+stayOffline()
 
 console.log(`seed ${seed}`)
 const results: Result[] = []

@@ -71,7 +71,7 @@ describe('lvs-checks', () => {
 describe('npm run build', () => {
   test.each([
     [['--arch', 'mips'], 'build: --arch mips: use x64 or arm64'],
-    [['--sepparate'], "build: Unknown option '--sepparate', see npm run build -- --help"],
+    [['--sepparate'], "Unknown option '--sepparate', see --help"],
   ])('%j is refused in one line', async (words, line) => {
     const { exitCode, stderr } = await runProgram([
       process.execPath,

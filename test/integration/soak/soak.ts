@@ -1,12 +1,15 @@
 /** `npm run soak -- [CHECKS]`: a million checks by `lvs-checks serve`. It needs nagios4, and about 20 minutes. */
+
+import { readOptions } from '../../../scripts/options.ts'
 import { stayOffline } from '../../support/offline.ts'
 import { soak } from './play.ts'
 
 stayOffline()
 
-const checks = Number(process.argv[2] ?? 1_000_000)
+const usage: string = 'npm run soak -- [CHECKS]'
+const checks = Number(readOptions(usage, {}, 1).positionals[0] ?? 1_000_000)
 if (!(checks > 0)) {
-  console.error('usage: npm run soak -- [CHECKS]')
+  console.error(`usage: ${usage}`)
   process.exit(2)
 }
 const soaked = await soak({ checks, perSecond: 1_000, interval: 15, lifeSeconds: 20, progress: console.log })

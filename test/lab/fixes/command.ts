@@ -1,5 +1,6 @@
 /** npm run oracle -- fixes */
-import { parseArgs } from 'node:util'
+
+import { readOptions } from '../../../scripts/options.ts'
 import { stayOffline } from '../../support/offline.ts'
 import { describeMissing } from '../../support/requirements.ts'
 import { buildGuest } from '../machine/build.ts'
@@ -15,16 +16,13 @@ NAME is as in npm run lab. Default: one scenario for each kind of command that c
 
   --list   lists the kinds of commands that each scenario tries, and plays nothing`
 
-const flag = { type: 'boolean' } as const
-
 try {
-  const { values, positionals } = parseArgs({ allowPositionals: true, options: { help: flag, list: flag } })
+  const { values, positionals } = readOptions(usage, { list: 'flag' }, Infinity)
   const scenarios: Listed[] = chooseScenarios(
     await loadScenarios('.'),
     positionals.length > 0 ? positionals : chosen,
   )
-  if (values.help) console.log(usage)
-  else if (values.list) await list(scenarios)
+  if (values.list) await list(scenarios)
   else await tryAll(scenarios)
 } catch (error) {
   console.error(`fixes: ${error instanceof Error ? error.message : String(error)}`)

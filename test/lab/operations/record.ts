@@ -1,5 +1,6 @@
 /** npm run record -- operations: plays docs/reference/operations.md with real clients, and writes that page. */
 import { writeFileSync } from 'node:fs'
+import { readOptions } from '../../../scripts/options.ts'
 import { stayOffline } from '../../support/offline.ts'
 import { buildGuest } from '../machine/build.ts'
 import { bootGuest } from '../machine/guest.ts'
@@ -9,6 +10,7 @@ import { describeAnswer, everything, type Walk, walk } from './walk.ts'
 
 const say = (text: string): void => void process.stdout.write(`${text}\n`)
 
+readOptions('npm run record -- operations', {})
 await buildGuest(say)
 stayOffline()
 await using guest = await bootGuest()

@@ -1,5 +1,6 @@
 /** npm run oracle -- changes */
-import { parseArgs } from 'node:util'
+
+import { readOptions } from '../../../scripts/options.ts'
 import { bootNeeds } from '../../support/hosts/systemd.ts'
 import { stayOffline } from '../../support/offline.ts'
 import { describeMissing } from '../../support/requirements.ts'
@@ -16,22 +17,19 @@ Finds random changes of settings that hurt real clients, and writes them to test
   --management  in these scenarios, ssh and NRPE take a way that no change can cut
   --score       counts the right answers of today's code for the recordings of this seed`
 
-const { values } = parseArgs({
-  options: {
-    seed: { type: 'string' },
-    harmful: { type: 'string', default: '24' },
-    harmless: { type: 'string', default: '4' },
-    shape: { type: 'string', multiple: true },
-    quick: { type: 'boolean', default: false },
-    management: { type: 'boolean', default: false },
-    score: { type: 'boolean' },
-    help: { type: 'boolean' },
-  },
+const { values } = readOptions(usage, {
+  seed: 'string',
+  harmful: 'string',
+  harmless: 'string',
+  shape: 'list',
+  quick: 'flag',
+  management: 'flag',
+  score: 'flag',
 })
 
 const say = (text: string): void => void process.stdout.write(`${text}\n`)
 
-if (values.help || values.seed === undefined) say(usage)
+if (values.seed === undefined) say(usage)
 else if (values.score) say(scoreSeed(parseCount(values.seed)))
 else process.exitCode = (await search(parseCount(values.seed))) ? 0 : 2
 
@@ -44,8 +42,8 @@ async function search(seed: number): Promise<boolean> {
   const share = (text: string): number => Math.ceil(parseCount(text) / shapes.length)
   const goal = {
     seed,
-    harmful: share(values.harmful),
-    harmless: share(values.harmless),
+    harmful: share(values.harmful ?? '24'),
+    harmless: share(values.harmless ?? '4'),
     isQuick: values.quick,
     hasManagement: values.management,
     say,

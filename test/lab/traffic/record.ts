@@ -1,6 +1,6 @@
-/** npm run record -- traffic [--status] [SHAPE...]: the kernel's lists of connections, with slow and failing real servers. */
+/** Records the kernel's lists of connections, with slow and failing real servers. */
 import { setTimeout } from 'node:timers/promises'
-import { parseArgs } from 'node:util'
+import { readOptions } from '../../../scripts/options.ts'
 import { stayOffline } from '../../support/offline.ts'
 import { buildGuest } from '../machine/build.ts'
 import { bootGuest } from '../machine/guest.ts'
@@ -26,10 +26,8 @@ const say = (text: string): void => void process.stdout.write(`${text}\n`)
 const keep = (name: string, text: string): void =>
   writeTexts(recordings, readTexts(recordings).set(name, text))
 
-const { values, positionals } = parseArgs({
-  allowPositionals: true,
-  options: { status: { type: 'boolean' } },
-})
+const usage: string = 'npm run record -- traffic [--status] [SHAPE...]'
+const { values, positionals } = readOptions(usage, { status: 'flag' }, Infinity)
 await buildGuest(say)
 stayOffline()
 for (const shape of positionals.length > 0 ? positionals : Object.keys(scenesOfShapes)) {

@@ -2,7 +2,7 @@
 import { randomInt } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { parseArgs } from 'node:util'
+import { readOptions } from '../../../scripts/options.ts'
 import { stayOffline } from '../../support/offline.ts'
 import { buildFolder, buildGuest } from '../machine/build.ts'
 import type { Mutation } from '../random-changes/change.ts'
@@ -26,20 +26,12 @@ It judges the others again, with today's code. Only the answer for a reload stay
   --again NUMBER  plays this event again
   --verbose       also prints the right answers`
 
-const { values, positionals } = parseArgs({
-  allowPositionals: true,
-  options: {
-    seed: { type: 'string', default: String(randomInt(1_000_000)) },
-    again: { type: 'string', multiple: true, default: [] },
-    verbose: { type: 'boolean' },
-    help: { type: 'boolean' },
-  },
-})
+const { values, positionals } = readOptions(usage, { seed: 'string', again: 'list', verbose: 'flag' }, 1)
 const count: number = Number(positionals[0] ?? 100)
-const seed: number = Number(values.seed)
-if (values.help || !Number.isInteger(seed) || !Number.isInteger(count) || count < 1) {
+const seed: number = Number(values.seed ?? randomInt(1_000_000))
+if (!Number.isInteger(seed) || !Number.isInteger(count) || count < 1) {
   console.log(usage)
-  process.exit(values.help ? 0 : 3)
+  process.exit(3)
 }
 await buildGuest(console.log)
 stayOffline()
@@ -63,7 +55,7 @@ async function judgeTrial({ weakened, ...trial }: Drawn, number: number): Promis
     file,
   } as unknown as Listed
   try {
-    if (!existsSync(file) || values.again.includes(`${number}`)) {
+    if (!existsSync(file) || values.again?.includes(`${number}`)) {
       const { recording } = await play(pool, scenario, {})
       writeFileSync(file, JSON.stringify({ recording, mutation: drawn }))
     }

@@ -1,22 +1,22 @@
-/** `npm run oracle -- predictions [COUNT] [--seed N] [--keepalived PATH] [--verbose]` lets the real keepalived judge the model. It needs root. */
+/** `npm run oracle -- predictions` lets the real keepalived judge the model. It needs root. */
 import { randomInt } from 'node:crypto'
-import { parseArgs } from 'node:util'
+import { readOptions } from '../../../scripts/options.ts'
 import { stayOffline } from '../../support/offline.ts'
 import { mostClusters } from './cluster.ts'
 import { describeScore, playTrials } from './trials.ts'
 
 stayOffline()
 
-const { values, positionals } = parseArgs({
-  allowPositionals: true,
-  options: {
-    seed: { type: 'string', default: String(randomInt(1_000_000)) },
-    keepalived: { type: 'string', default: '/usr/sbin/keepalived' },
-    /** Also print each case that the model cannot tell, or that a stall has spoiled. */
-    verbose: { type: 'boolean' },
-  },
-})
-const [count, seed] = [Number(positionals[0] ?? 2_000), Number(values.seed)]
+const usage: string = `npm run oracle -- predictions [COUNT] [--seed N] [--keepalived PATH] [--verbose]
+
+  --verbose  also prints each case that the model cannot tell, or that a stall has spoiled`
+
+const { values, positionals } = readOptions(
+  usage,
+  { seed: 'string', keepalived: 'string', verbose: 'flag' },
+  1,
+)
+const [count, seed] = [Number(positionals[0] ?? 2_000), Number(values.seed ?? randomInt(1_000_000))]
 if (!Number.isInteger(count) || count < 1 || !Number.isInteger(seed) || seed < 0)
   throw new Error('COUNT and --seed must be whole numbers')
 
@@ -26,7 +26,7 @@ const clusters = Math.min(mostClusters, Math.ceil(count / stages / 8))
 const score = await playTrials({
   count,
   seed,
-  keepalived: values.keepalived,
+  keepalived: values.keepalived ?? '/usr/sbin/keepalived',
   stages,
   clusters,
   rounds: 12,

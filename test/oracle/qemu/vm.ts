@@ -8,9 +8,9 @@ import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { parseArgs } from 'node:util'
 import { statementsOf, worstFirst } from '../../../lib/plugin/result/finding.ts'
 import { quoteWord } from '../../../lib/plugin/text/shell-word.ts'
+import { readOptions } from '../../../scripts/options.ts'
 import { bundleRecorder } from '../../checks/readers/bundle.ts'
 import { type Recording, writeRecordings } from '../../checks/readers/recording.ts'
 import type { Host } from '../../support/hosts/host.ts'
@@ -23,7 +23,10 @@ import { downloadDebian, makeDisk } from './disk.ts'
 import { plan } from './plan.ts'
 import { assertResult, type Situation, situations, type Title } from './situations.ts'
 
-const { values: options } = parseArgs({ options: { record: { type: 'boolean' }, boot: { type: 'boolean' } } })
+const { values: options } = readOptions('npm run oracle -- qemu [--record] [--boot]', {
+  record: 'flag',
+  boot: 'flag',
+})
 const project = join(import.meta.dirname, '../../..')
 const began = Date.now()
 const say = (text: string) => console.log(`${Math.round((Date.now() - began) / 1000)} s: ${text.trimEnd()}`)

@@ -1,6 +1,6 @@
-/** `npm run oracle -- rules-files [COUNT] [--seed N] [--record]` lets the real ipvsadm-restore judge how we read random rules files. */
+/** `npm run oracle -- rules-files` lets the real ipvsadm-restore judge how we read random rules files. */
 import { randomInt } from 'node:crypto'
-import { parseArgs } from 'node:util'
+import { readOptions } from '../../../scripts/options.ts'
 import { buildGuest } from '../../lab/machine/build.ts'
 import { stayOffline } from '../../support/offline.ts'
 import { findDifferences } from './compare.ts'
@@ -8,15 +8,13 @@ import { makeBoundaryFiles, makeFiles } from './generate.ts'
 import { type Loaded, loadFiles } from './load.ts'
 import { writeRecording } from './recording.ts'
 
-const { values, positionals } = parseArgs({
-  allowPositionals: true,
-  options: {
-    seed: { type: 'string', default: process.env.TEST_SEED ?? String(randomInt(1_000_000)) },
-    /** Keep the answers of ipvsadm for `npm test`, also for the limits of all values. */
-    record: { type: 'boolean' },
-  },
-})
-const [count, seed] = [Number(positionals[0] ?? 500), Number(values.seed)]
+const usage: string = `npm run oracle -- rules-files [COUNT] [--seed N] [--record]
+
+  --record  keeps the answers of ipvsadm for npm test, also for the limits of all values`
+
+const { values, positionals } = readOptions(usage, { seed: 'string', record: 'flag' }, 1)
+const count = Number(positionals[0] ?? 500)
+const seed = Number(values.seed ?? process.env.TEST_SEED ?? randomInt(1_000_000))
 if (!Number.isInteger(count) || !Number.isInteger(seed))
   throw new Error('COUNT and --seed must be whole numbers')
 

@@ -1,11 +1,10 @@
-/** `npm run oracle -- rulesets [COUNT] [--seed N] [--verbose]` lets the kernel judge what check_lvs_realserver says about random rules. It needs root. */
+/** `npm run oracle -- rulesets` lets the kernel judge what check_lvs_realserver says about random rules. It needs root. */
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { randomInt } from 'node:crypto'
 import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
 import { createServer } from 'node:net'
 import { join } from 'node:path'
-import { parseArgs } from 'node:util'
 import type { Target } from '../../../lib/checks/lvs-realserver/facts.ts'
 import { selectPacketFilter } from '../../../lib/checks/lvs-realserver/packet-filter/gather/gather.ts'
 import { judgePacketFilter } from '../../../lib/checks/lvs-realserver/packet-filter/judge.ts'
@@ -15,28 +14,26 @@ import { world } from '../../../lib/checks/runtime/real-probes.ts'
 import type { FirewallFacts } from '../../../lib/checks/shared/packet-filter/facts.ts'
 import { readPacketFilter } from '../../../lib/checks/shared/packet-filter/gather.ts'
 import { spell } from '../../../lib/plugin/result/phrase.ts'
+import { readOptions } from '../../../scripts/options.ts'
 import { within } from '../../support/deadline.ts'
 import { makeRandom } from '../predictions/random.ts'
 import type { Question } from './client.ts'
 import { addresses, makeSample, type Sample } from './generate.ts'
 import { listUsual, rareSets } from './usual.ts'
 
-const { values, positionals } = parseArgs({
-  allowPositionals: true,
-  options: {
-    seed: { type: 'string', default: process.env.TEST_SEED ?? String(randomInt(1_000_000)) },
-    /** Also print the reason for each "not checked". */
-    verbose: { type: 'boolean' },
-    inside: { type: 'boolean' },
-  },
-})
+const usage: string = `npm run oracle -- rulesets [COUNT] [--seed N] [--verbose]
+
+  --verbose  also prints the reason for each "not checked"`
+
+const { values, positionals } = readOptions(usage, { seed: 'string', verbose: 'flag', inside: 'flag' }, 1)
 // This process loads rules, so it needs a new namespace even if it has no network.
 const offline = join(import.meta.dirname, '../../../scripts/offline')
 if (!values.inside) {
   const words = [process.execPath, ...process.argv.slice(1), '--inside']
   process.exit(spawnSync(offline, words, { stdio: 'inherit' }).status ?? 1)
 }
-const [count, seed] = [Number(positionals[0] ?? 1_000), Number(values.seed)]
+const count = Number(positionals[0] ?? 1_000)
+const seed = Number(values.seed ?? process.env.TEST_SEED ?? randomInt(1_000_000))
 if (!Number.isInteger(count) || !Number.isInteger(seed))
   throw new Error('COUNT and --seed must be whole numbers')
 

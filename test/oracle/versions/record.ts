@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { isNewer } from '../../../lib/checks/parsers/keepalived/version.ts'
+import { readOptions } from '../../../scripts/options.ts'
 import { pack } from '../packed.ts'
 import { recordJudgements } from '../recording.ts'
 import { record } from './play.ts'
@@ -21,8 +22,8 @@ Writes what a keepalived reports to test/fixtures/versions/VERSION. It needs roo
 /** The scenes mostly wait. */
 const atOnce = 6
 
-const [program = '--help', ...chosen] = process.argv.slice(2)
-if (program === '--help') console.log(help)
+const [program, ...chosen] = readOptions(help, {}, Infinity).positionals
+if (program === undefined) console.log(help)
 else await recordAll(program)
 
 async function recordAll(program: string): Promise<void> {

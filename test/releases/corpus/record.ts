@@ -1,6 +1,7 @@
 /** `record.ts VERSION PROGRAM`, as root: adds the states that the built lvs-checks of a release gives for the corpus. */
 
 import { resolve } from 'node:path'
+import { readOptions } from '../../../scripts/options.ts'
 import { type Entry, kinds, readEntries, storeStates } from './corpus.ts'
 import { playCorpus } from './world.ts'
 
@@ -14,9 +15,10 @@ export async function recordCorpus(release: string, program: string): Promise<vo
 }
 
 if (import.meta.main) {
-  const [release, program] = process.argv.slice(2)
+  const usage: string = 'scripts/offline node test/releases/corpus/record.ts VERSION PATH/lvs-checks'
+  const [release, program] = readOptions(usage, {}, 2).positionals
   if (release === undefined || program === undefined) {
-    console.error('Usage: scripts/offline node test/releases/corpus/record.ts VERSION PATH/lvs-checks')
+    console.error(`Usage: ${usage}`)
     process.exit(2)
   }
   await recordCorpus(release, program)

@@ -9,6 +9,7 @@ import { basename, join, resolve } from 'node:path'
 import { doorSettings, readerStore } from '../../../lib/checks/core/door.ts'
 import type { State } from '../../../lib/plugin/result/state.ts'
 import { quoteWord } from '../../../lib/plugin/text/shell-word.ts'
+import { readOptions } from '../../../scripts/options.ts'
 import { Monitor } from '../../cluster/pager/monitor.ts'
 import { makeIdentity } from '../../support/certificate.ts'
 import { type Host, hideLoad } from '../../support/hosts/host.ts'
@@ -225,9 +226,10 @@ async function checkClients(host: Host, monitor: Monitor, objects: string): Prom
 
 if (import.meta.main) {
   stayOffline()
-  const [release, program] = process.argv.slice(2)
+  const usage: string = 'node test/releases/stored/record.ts VERSION PATH/lvs-checks'
+  const [release, program] = readOptions(usage, {}, 2).positionals
   if (release === undefined || program === undefined) {
-    console.error('Usage: node test/releases/stored/record.ts VERSION PATH/lvs-checks')
+    console.error(`Usage: ${usage}`)
     process.exit(2)
   }
   await recordStored(release, program)

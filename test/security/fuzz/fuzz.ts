@@ -5,8 +5,8 @@
 import { hash, randomInt } from 'node:crypto'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { parseArgs } from 'node:util'
 import { gzipSync } from 'node:zlib'
+import { readOptions } from '../../../scripts/options.ts'
 import { stayOffline } from '../../support/offline.ts'
 import { makeChooser, mutate } from './mutate.ts'
 import { startRunner } from './runner.ts'
@@ -14,23 +14,19 @@ import { foundFolder } from './target.ts'
 
 stayOffline()
 
+const usage: string = `npm run fuzz -- [MINUTES | --cases NUMBER] [--seed NUMBER] [--only PART-OF-A-TARGET]
+
+  --cases NUMBER  so many cases for each group, instead of a time: then every machine tries the same ones`
+
 const {
-  values: { seed, only, cases: perGroup },
+  values: { seed = String(randomInt(1e9)), only = '', cases: perGroup },
   positionals: [minutes = '1'],
-} = parseArgs({
-  allowPositionals: true,
-  options: {
-    seed: { type: 'string', default: String(randomInt(1e9)) },
-    only: { type: 'string', default: '' },
-    /** So many cases for each group, instead of a time: then every machine tries the same ones. */
-    cases: { type: 'string' },
-  },
-})
+} = readOptions(usage, { seed: 'string', only: 'string', cases: 'string' }, 1)
 
 using runner = await startRunner()
 const targets = runner.targets.filter(({ name }) => name.includes(only))
 if (!(Number(perGroup ?? minutes) > 0) || targets.length === 0) {
-  console.error('usage: npm run fuzz -- [MINUTES | --cases NUMBER] [--seed NUMBER] [--only PART-OF-A-TARGET]')
+  console.error(`usage: ${usage}`)
   process.exit(2)
 }
 const amount = perGroup === undefined ? minutes : `--cases ${perGroup}`
