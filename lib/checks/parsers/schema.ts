@@ -13,6 +13,7 @@ export type TypeOf<Schema extends z.ZodType> = Frozen<z.output<Schema>>
 /** To compile a schema costs as much as reading about so many items. */
 const manyItems = 200
 
+/** The item schema of each list(), by the input of its pipe. A refined copy of the list has the same input. */
 export const itemsOfLists = new WeakMap<z.core.$ZodType, z.ZodType>()
 
 /** Stops at the first invalid item. z.array() would keep an error for each, and a short answer can unpack to millions. */
@@ -44,6 +45,6 @@ export function list<Item extends z.ZodType>(item: Item, most: number) {
     }
     return valid
   })
-  itemsOfLists.set(schema, item)
+  itemsOfLists.set(schema.in, item)
   return schema
 }

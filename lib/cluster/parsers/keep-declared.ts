@@ -9,6 +9,7 @@ export function keepDeclared<Schema extends z.ZodType>(
   return keepKeys(schema, value) as TypeOf<Schema>
 }
 
+type UnionByKind = z.ZodDiscriminatedUnion<z.ZodType<{ kind: string }>[], 'kind'>
 type Keeper = (value: object) => unknown
 
 /** A large cluster has thousands of equal blocks, so each schema is only inspected once. */
@@ -19,17 +20,17 @@ function keepKeys(schema: z.core.$ZodType, value: unknown): unknown {
   return keepers.getOrInsertComputed(schema, makeKeeper)(value)
 }
 
-/** An object in a place where the schema has none is dropped. The options of a union must differ in `kind`. */
+/** An object in a place where the schema has none is dropped. A union must be discriminated by `kind`. */
 function makeKeeper(schema: z.core.$ZodType): Keeper {
-  const { def, parent } = (schema as z.core.$ZodTypes)._zod
-  const item = def.type === 'array' ? def.element : itemsOfLists.get(parent ?? schema)
+  const { def } = schema as z.ZodArray | z.ZodOptional | z.ZodCatch | z.ZodPipe | z.ZodUnion | z.ZodObject
+  const item = def.type === 'array' ? def.element : itemsOfLists.get(schema)
   if (item !== undefined)
     return value => (Array.isArray(value) ? value.map(each => keepKeys(item, each)) : undefined)
   if (def.type === 'optional' || def.type === 'catch') return makeKeeper(def.innerType)
   if (def.type === 'pipe') return makeKeeper(def.in)
   if (def.type === 'union')
     return value => {
-      const option = def.options.find(each => each._zod.propValues?.kind?.has(Reflect.get(value, 'kind')))
+      const option = z.getDiscriminatedOption(schema as UnionByKind, Reflect.get(value, 'kind'))
       return option && keepKeys(option, value)
     }
   if (def.type !== 'object') return () => undefined

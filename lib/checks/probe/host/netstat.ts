@@ -1,3 +1,4 @@
+/// <reference path="netstat-package.d.ts" />
 /** Few hosts lack ss, and node-netstat reads files when it loads. So only those hosts load this file. */
 import nodeNetstat from 'node-netstat'
 import { toSocket } from '#parsers/host/parse-sockets.ts'

@@ -1,11 +1,4 @@
-/** The two files of the npm package `ping` that we use. Its own declarations cover only the whole package. */
-declare module 'ping/lib/builder/linux.js' {
-  const builder: {
-    getCommandArguments(target: string, config: import('ping').PingConfig): string[]
-  }
-  export default builder
-}
-
+/** The parser of the npm package `ping`. The declarations of the package cover only its entry point. */
 declare module 'ping/lib/parser/linux.js' {
   /** Each value is a text with three decimals, a number, or `unknown`. */
   interface PingFigures {

@@ -1,5 +1,5 @@
+/// <reference path="ping-package.d.ts" />
 import { type Deadline, remaining } from '@lvs/plugin'
-import builder from 'ping/lib/builder/linux.js'
 import LinuxParser from 'ping/lib/parser/linux.js'
 import { fix } from '#core/action.ts'
 import { install, writeFor } from '#core/systems.ts'
@@ -49,9 +49,7 @@ export interface PingReply {
 /**
  * Runs the system's ping. If the target does not answer, the result is a reply with `received: 0`, not a failure.
  *
- * The npm package `ping` builds the arguments and reads the round trip times. Its own function to run ping is not used:
- * it cannot be killed at the deadline, it passes on the environment of this process, and it mixes standard error into
- * standard output, where error messages make its parser throw.
+ * The npm package `ping` reads the round trip times. ADR 0026 says why it does not run ping too.
  * Failures: missing (ping is not installed), denied, unresolved, unreachable (this host has no route), timeout (ping
  * printed nothing before the deadline), malformed.
  * @param start tests replace it with recorded output
@@ -113,31 +111,21 @@ const eventsBeside = ({ packets }: PingRequest) => 2 * packets
 /** The longest time this takes, in seconds: no more redirects come. */
 const secondsBeside = (request: PingRequest) => (eventsBeside(request) - 1) * request.interval + 1
 
-/**
- * The builder replaces 0 and empty values by defaults, so it gets none. `--` comes last: no target can be taken for an
- * option.
- */
+/** The arguments of ping. `--` comes last, so that no target can be taken for an option. */
 function buildArguments(request: PingRequest, way?: 'beside redirects'): string[] {
-  const { family, ttl } = request
-  const sending = (request.packets - 1) * request.interval
-  return builder.getCommandArguments(request.target, {
-    numeric: true,
-    // iputils uses -w, busybox -W: the whole seconds to wait after the last packet.
-    timeout: Math.max(1, Math.floor(request.seconds - sending)),
-    ...(way === undefined
-      ? { deadline: request.seconds, min_reply: request.packets }
-      : { min_reply: eventsBeside(request) }),
-    packetSize: request.size,
-    ...(request.source === undefined ? {} : { sourceAddr: request.source }),
-    extra: [
-      '-i',
-      String(request.interval),
-      ...(ttl === undefined ? [] : ['-t', String(ttl)]),
-      ...(request.direct === true ? ['-r'] : []),
-      ...(family === undefined ? [] : [`-${family}`]),
-      '--',
-    ],
-  })
+  const { family, ttl, source, packets, interval, seconds } = request
+  // iputils uses -w, busybox -W: the whole seconds to wait after the last packet.
+  const wait = Math.max(1, Math.floor(seconds - (packets - 1) * interval))
+  return [
+    ...['-n', '-W', wait],
+    ...(way === undefined ? ['-w', seconds, '-c', packets] : ['-c', eventsBeside(request)]),
+    ...(source ? ['-I', source] : []),
+    ...['-s', request.size, '-i', interval],
+    ...(ttl === undefined ? [] : ['-t', ttl]),
+    ...(request.direct ? ['-r'] : []),
+    ...(family === undefined ? [] : [`-${family}`]),
+    ...['--', request.target],
+  ].map(String)
 }
 
 export function describeReply(request: PingRequest, output: PingOutput): PingReply {
