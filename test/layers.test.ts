@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { dirname, join, relative } from 'node:path'
+import { basename, dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 
@@ -72,7 +72,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
     'simulation',
     'probe',
     'runtime',
-    'balancers',
+    'balancers advice',
     `shared ${checks} rules.ts findings.ts`,
     'registry.ts',
     'exports',
@@ -152,6 +152,34 @@ describe('the packages', () => {
     },
   )
 
+  test('only facts, rules and options lead into a check, and each fits on a page', () => {
+    const leading = imports.filter(({ from, to }) => from.startsWith('lib/checks/exports/') && isOfCheck(to))
+    const entries = [...new Set(leading.map(({ from }) => from))].sort()
+    expect(entries).toEqual(['facts', 'options', 'rules'].map(name => `lib/checks/exports/${name}.ts`))
+    expect(entries.filter(file => code(file).split('\n').length > 60)).toEqual([])
+  })
+
+  test('each name that the checks export has a user', () => {
+    const listNames = (list = '') => list.match(/\w+(?=\s*(?:,|$))/g) ?? []
+    const used = new Set(
+      sources
+        .filter(file => /^(?:lib|plugins)\//.test(file))
+        .flatMap(file => [...code(file).matchAll(/\{([^{}]*)\} from '@lvs\/checks\/(\w+)'/g)])
+        .flatMap(([, list, entry]) =>
+          listNames(list?.replace(/ as \w+/g, '')).map(name => `${entry} ${name}`),
+        ),
+    )
+    const exported = sources
+      .filter(file => file.startsWith('lib/checks/exports/'))
+      .flatMap(file =>
+        [...code(file).matchAll(/\{([^}]*)\}/g)].flatMap(([, list]) =>
+          listNames(list).map(name => `${basename(file, '.ts')} ${name}`),
+        ),
+      )
+    expect(exported).toContain('rules ruleTables')
+    expect(exported.filter(name => !used.has(name))).toEqual([])
+  })
+
   test('no package extends the types of another one', () => {
     const extending = sources.filter(
       file => file.startsWith('lib/') && /\bdeclare (?:global|module '[.#@])/.test(code(file)),
@@ -165,7 +193,7 @@ describe('the packages', () => {
 
   test('the plugin library knows nothing of LVS', () => {
     const own = files.filter(file => file.startsWith('lib/plugin/') && file.endsWith('.ts'))
-    const known = /lvs|ipvs|keepalived|\bvip|\bdirectors?\b|real.?server|\bdoor\b/i
+    const known = /(?<!@)lvs|ipvs|keepalived|\bvip|\bdirectors?\b|real.?server|\bdoor\b/i
     expect(own.filter(file => known.test(readFileSync(join(root, file), 'utf8')))).toEqual([])
   })
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { keepVips } from '../../lib/checks/advice/lasting.ts'
 import { addLastingSteps, fix, rollOut, runCommand } from '../../lib/checks/core/action.ts'
-import { keepVips } from '../../lib/checks/shared/lasting.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { diagnose, explainAll } from './diagnose.ts'
 import { healthy, recorded, reportOf, withReports } from './support.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { setSysctls } from '../../lib/checks/advice/lasting.ts'
 import { addLastingSteps, type Hint } from '../../lib/checks/core/action.ts'
-import { setSysctls } from '../../lib/checks/shared/lasting.ts'
 import { toOwnReport } from '../../lib/cluster/agent/summarize.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import { writeAnswer } from '../../lib/cluster/wire/write-answer.ts'

@@ -154,3 +154,6 @@ export function combineProblems<F extends FindingOf>(well: F, judged: readonly F
   if (problems.length < 2) return { ...(problems[0] ?? well), metrics, details }
   return group(well.text, problems.map(withoutMetrics), { metrics, details })
 }
+
+/** A longer list is omitted, as if the problem concerned everything: one line can make millions of services. */
+export const listLimit = 2048

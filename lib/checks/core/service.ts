@@ -1,3 +1,5 @@
+import { joinWords, plural } from '@lvs/plugin/text'
+import { familyOf } from './address.ts'
 import { formatEndpoint } from './endpoint.ts'
 
 /** The protocols that IPVS balances. */
@@ -26,4 +28,27 @@ export function shortenKey(key: string): string {
   const [protocol = '', endpoint = ''] = key.split(' ')
   if (protocol === 'FWM') return key
   return protocol === 'TCP' ? endpoint : `${endpoint}/${protocol.toLowerCase()}`
+}
+
+export interface ServicePort {
+  readonly protocol: Protocol
+  readonly port: number
+}
+
+export function keyOfService(vip: string, { protocol, port }: ServicePort): string {
+  return formatService({ kind: 'address', family: familyOf(vip), address: vip, protocol, port })
+}
+
+/** Each port once: `80`, `53/udp`. */
+export function listPorts(ports: readonly ServicePort[]): string[] {
+  const names = ports.map(({ protocol, port }) =>
+    protocol === 'TCP' ? String(port) : `${port}/${protocol.toLowerCase()}`,
+  )
+  return [...new Set(names)]
+}
+
+/** `port 80`, `ports 80 and 443`. */
+export function namePorts(ports: readonly ServicePort[]): string {
+  const names = listPorts(ports)
+  return `${plural(names.length, 'port', 'ports')} ${joinWords(names)}`
 }

@@ -18,7 +18,7 @@ export {
   splitWarning,
   untilReboot,
 } from '../core/action.ts'
-export { addressesOf, familyOf, fullLength, isOfLoopback, parseAddress, vipsOf } from '../core/address.ts'
+export { addressesOf, familyOf, isOfLoopback, parseAddress, vipsOf } from '../core/address.ts'
 export { decodeBytes } from '../core/bytes.ts'
 export { checksum, makeChecksum } from '../core/checksum.ts'
 export { describeAge, describeDays } from '../core/days.ts'
@@ -45,6 +45,7 @@ export {
   aboutAll,
   type FindingOf,
   joinAbout,
+  listLimit,
   makeReporter,
   worstImpact,
 } from '../core/finding.ts'
@@ -65,7 +66,16 @@ export {
   replicationReasons,
   replicationStates,
 } from '../core/replication.ts'
-export { formatService, type Protocol, type Service, shortenKey } from '../core/service.ts'
+export {
+  formatService,
+  keyOfService,
+  listPorts,
+  namePorts,
+  type Protocol,
+  type Service,
+  type ServicePort,
+  shortenKey,
+} from '../core/service.ts'
 export { omission, type Setting, type SettingKind, settingKinds, withChecksum } from '../core/setting.ts'
 export { isAgentCheck, newerOptionsVariable, sshVariable } from '../core/ssh-call.ts'
 export { isInSubnet, networkOf } from '../core/subnet.ts'

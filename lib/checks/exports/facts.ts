@@ -9,9 +9,42 @@ export {
   type Observed,
   type RequestResult,
 } from '../core/observed.ts'
-export type { DriftFacts, ExpectedFacts } from '../ipvs-drift/facts.ts'
+export { compare, compareFacts } from '../ipvs-drift/compare/compare.ts'
+export { type DriftFacts, type ExpectedFacts, syncDaemonGap } from '../ipvs-drift/facts.ts'
 export type { ConfigFacts } from '../keepalived-config/facts.ts'
+export { findLoaded, findStartTime, listLoads } from '../lvs-director/daemon/config-loaded.ts'
+export { findNewest } from '../lvs-director/daemon/gather/expected.ts'
 export type { DirectorFacts, LocalFacts as LocalDirectorFacts } from '../lvs-director/facts.ts'
 export type { InstanceLog, LogFacts } from '../lvs-director/log/facts.ts'
+export { listSources } from '../lvs-director/packet-filter/adverts-to-follow.ts'
+export { withoutQueued } from '../lvs-director/path/gather/count-answers.ts'
+export { locateVips } from '../lvs-director/roles/vip-locations.ts'
+export { listExpected } from '../lvs-realserver/expected/gather.ts'
+export { portsOf, targetsOfModel } from '../lvs-realserver/expected/targets.ts'
 export type { LocalFacts as LocalRealServerFacts, RealServerFacts, Target } from '../lvs-realserver/facts.ts'
-export type { Conversation, ServiceFacts } from '../vip-service/facts.ts'
+export { findFacing, isInNetwork } from '../lvs-realserver/interfaces/director-links.ts'
+export {
+  isUntested,
+  listOwnServices,
+  type Readiness,
+  socketStates,
+} from '../lvs-realserver/on-director/readiness.ts'
+export { readOpenFiles } from '../lvs-realserver/path/gather/open-files.ts'
+export { findSigns } from '../lvs-realserver/redirect/gather/signs.ts'
+export { socketPlaceOf } from '../lvs-realserver/service/listening.ts'
+export { listDevices } from '../lvs-realserver/tunnel/devices.ts'
+export type { Device, Tunnelled } from '../lvs-realserver/tunnel/unpacking.ts'
+export { readLocalRoutes } from '../lvs-realserver/vips/gather.ts'
+export { aboutTargets } from '../lvs-realserver/words.ts'
+export {
+  type DirectorSetup,
+  findOtherServers,
+  kernelTable,
+  lacksKeepalived,
+  listOtherServers,
+  noKeepalived,
+} from '../shared/other-servers/find.ts'
+export { followEntries, type KnownEntry } from '../shared/other-servers/history.ts'
+export { explainUnread, notAsked } from '../shared/packet-filter/facts.ts'
+export type { Journey } from '../shared/packet-filter/packet-to-follow.ts'
+export { type Conversation, isUnheard, type ServiceFacts } from '../vip-service/facts.ts'

@@ -3,7 +3,6 @@
 export { driftOptions, isSelected, serviceFilter } from '../ipvs-drift/options.ts'
 export { configOptions } from '../keepalived-config/options.ts'
 export { type DirectorOptions, directorOptions } from '../lvs-director/options.ts'
-export type { ServicePort } from '../lvs-realserver/option-types.ts'
 export { realServerOptions } from '../lvs-realserver/options.ts'
 export {
   configDefault,

@@ -10,7 +10,7 @@ export {
 export { describeRule } from '../parsers/firewall/describe-rule.ts'
 export { findDoubt, isDropped } from '../parsers/firewall/doubt.ts'
 export { findTranslation, follow, followMark, mayStop } from '../parsers/firewall/follow.ts'
-export type { Packet } from '../parsers/firewall/packet.ts'
+export { answersThroughNat, betweenDirectors, into, out, type Packet } from '../parsers/firewall/packet.ts'
 export { parseIptablesSave } from '../parsers/firewall/parse-iptables.ts'
 export { nameProtocol } from '../parsers/firewall/protocols.ts'
 export {
@@ -68,8 +68,10 @@ export type { TableServer, TableService } from '../parsers/ipvs/table.ts'
 export { toModel, toVirtualServer } from '../parsers/ipvs/virtual-servers.ts'
 export {
   type Candidate,
+  findScript,
   listTrackers,
   mostTrackers,
+  type NotifyScript,
   plainProgram,
   type Tracker,
   type Watch,
@@ -96,7 +98,9 @@ export {
 export { conceal } from '../parsers/keepalived/file/conceal.ts'
 export { findSecret, hidden } from '../parsers/keepalived/file/secrets.ts'
 export { adviseOnDrops } from '../parsers/keepalived/lint-model.ts'
+export { matchInstances } from '../parsers/keepalived/match-instances.ts'
 export type { Checker, Model, Page, Question, Script, Sourced } from '../parsers/keepalived/model.ts'
+export { runsScriptAsMaster } from '../parsers/keepalived/notify.ts'
 export { findOwnServers, isOwnServer } from '../parsers/keepalived/own-servers.ts'
 export type { Parsed } from '../parsers/keepalived/parse.ts'
 export type { KnownFiles, ReadConfig } from '../parsers/keepalived/read.ts'

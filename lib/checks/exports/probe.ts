@@ -52,7 +52,7 @@ export {
   locateConfig,
   readLocated,
 } from '../probe/host/keepalived-config.ts'
-export { readLogOf } from '../probe/host/keepalived-log.ts'
+export { isOfNamesake, readLogOf } from '../probe/host/keepalived-log.ts'
 export type { Manager } from '../probe/host/keepalived-manager.ts'
 export type { ChildRole } from '../probe/host/keepalived-pid-files.ts'
 export { type Keepalived, processOf } from '../probe/host/keepalived-process.ts'
@@ -65,9 +65,17 @@ export { readNeighbours } from '../probe/host/neighbours.ts'
 export { isStartedByRoot, readMounts, readProcess, readUptime } from '../probe/host/processes.ts'
 export { readOutput } from '../probe/host/program-output.ts'
 export { findFlaw, scriptLimit } from '../probe/host/script-flaw.ts'
+export {
+  accountOf,
+  findStartedPath,
+  lacksInterpreter,
+  searched,
+  searchProgram,
+  textLimit,
+} from '../probe/host/script-start.ts'
 export { readSockets } from '../probe/host/sockets.ts'
 export { askProgram, netFolder, readKernelFile, readKernelFileStart } from '../probe/host/sources.ts'
-export { readSysctl } from '../probe/host/sysctl.ts'
+export { readSetting, readSysctl } from '../probe/host/sysctl.ts'
 export { findUnstarted, readLastReload } from '../probe/host/systemd.ts'
 export {
   listNames,
@@ -81,7 +89,7 @@ export { BoundedBytes } from '../probe/http/bounded-bytes.ts'
 export type { HttpReply } from '../probe/http/http.ts'
 export { matchWithin } from '../probe/http/pattern.ts'
 export type { HttpRequest } from '../probe/http/request.ts'
-export type { ConnectionFacts, TlsFacts } from '../probe/net/connection-facts.ts'
+export { type ConnectionFacts, endOf, type TlsFacts } from '../probe/net/connection-facts.ts'
 export { askNrpeVersion } from '../probe/net/nrpe.ts'
 export type { PingRequest } from '../probe/net/ping.ts'
 export type { ProxyVersion } from '../probe/net/proxy-header.ts'

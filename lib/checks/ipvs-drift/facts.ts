@@ -1,6 +1,7 @@
 import type { RunningDaemon, Timeouts } from '#parsers/ipvs/limits.ts'
 import type { Forwarded } from '#parsers/ipvs/statistics.ts'
 import type { TableService } from '#parsers/ipvs/table.ts'
+import type { NotifyScript } from '#parsers/keepalived/candidate.ts'
 import type { Diagnostic } from '#parsers/keepalived/diagnostic.ts'
 import type { GlobalModel, Origin, SyncDaemon, VirtualServer } from '#parsers/keepalived/model.ts'
 import { isVaultStandby } from '#parsers/role.ts'
@@ -9,7 +10,6 @@ import type { OtherOwner } from '#probe/host/ipvs-owners.ts'
 import type { RulesFile } from '#probe/host/ipvs-rules.ts'
 import type { Manager } from '#probe/host/keepalived-manager.ts'
 import type { Failure, Outcome } from '#probe/outcome.ts'
-import type { NotifyScript } from '#shared/standby-script.ts'
 
 /** What was read, as plain JSON without passwords and scripts: the facts of an incident can become a test. */
 export interface DriftFacts {

@@ -1,5 +1,6 @@
 import type { Deadline } from '@lvs/plugin'
 import { defaultConfigs } from '#parsers/host/keepalived-process.ts'
+import { findScript } from '#parsers/keepalived/candidate.ts'
 import { readFiles } from '#parsers/keepalived/read-config.ts'
 import { readInterfaces } from '#probe/host/iproute.ts'
 import { findOtherOwner, type OtherOwner } from '#probe/host/ipvs-owners.ts'
@@ -24,7 +25,7 @@ import {
   noKeepalived,
 } from '#shared/other-servers/find.ts'
 import { findOtherKeepalived } from '#shared/other-servers/other-keepalived.ts'
-import { findScript, findStandbyScript } from '#shared/standby-script.ts'
+import { findStandbyScript } from '#shared/standby-script.ts'
 import { compare, isAsConfigured } from './compare/compare.ts'
 import type { DriftFacts, ExpectedFacts } from './facts.ts'
 import { repeatChecks } from './health/gather/repeat-checks.ts'

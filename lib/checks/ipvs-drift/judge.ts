@@ -1,8 +1,8 @@
 import { group } from '@lvs/plugin'
+import { fitHints } from '#advice/fit-hints.ts'
 import type { Observed } from '#core/observed.ts'
 import { formatService } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
-import { fitHints } from '#shared/fit-hints.ts'
 import { reportLeftToScript } from '#shared/standby-script.ts'
 import {
   compare,

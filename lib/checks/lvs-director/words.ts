@@ -73,10 +73,6 @@ export function repeatForVips<Vip extends Pick<ExpectedVip, 'address' | 'prefix'
   return joinCommands(alike.map(same => repeatFor(same.map(spell), word => write(same[0], word))))
 }
 
-export function describeLeaderHint(script: string): string {
-  return `If only a database leader passes ${quoteWord(script)}, add it to leader-scripts: in the site file, or use --leader-script`
-}
-
 /** The virtual servers that this director should have, whoever provides them. */
 export function countServers(expected: ExpectedFacts | undefined): number {
   return (expected?.virtualServers ?? 0) + (expected?.otherServers ?? 0)

@@ -2,14 +2,9 @@ import { type Kind, parseRange, type Range } from '@lvs/plugin'
 import { canAlert, whyRangeNeverTriggers } from '@lvs/plugin/runner'
 import { parseAddress } from '#core/address.ts'
 import { parseEndpoint } from '#core/endpoint.ts'
-import type { Protocol } from '#core/service.ts'
+import type { Protocol, ServicePort } from '#core/service.ts'
 
 /** Value kinds that only check_lvs_realserver has. */
-
-export interface ServicePort {
-  readonly protocol: Protocol
-  readonly port: number
-}
 
 const protocols: Readonly<Record<string, Protocol>> = { tcp: 'TCP', udp: 'UDP', sctp: 'SCTP' }
 

@@ -4,6 +4,7 @@ import { addressesOf, familyOf } from '#core/address.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { type CheckedVip, mostChecked, type Observed } from '#core/observed.ts'
+import { listPorts, namePorts } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
 import { valueIfOk } from '#probe/outcome.ts'
 import { describePacketFilter } from '#shared/packet-filter/words.ts'
@@ -11,7 +12,6 @@ import { listUnfiltered } from './arp/exposure.ts'
 import type { LocalFacts, Target } from './facts.ts'
 import type { Listening } from './service/listening.ts'
 import { describeLocation, isReceived, locateVip, type Vip } from './vips/vip-state.ts'
-import { listPorts, namePorts } from './words.ts'
 
 interface Judged {
   readonly facts: LocalFacts

@@ -3,17 +3,8 @@
 import { state } from '@lvs/plugin'
 import type { Finding } from '#findings.ts'
 import type { Interface } from '#parsers/host/interface.ts'
-import type { Candidate } from '#parsers/keepalived/candidate.ts'
+import { findScript, type NotifyScript } from '#parsers/keepalived/candidate.ts'
 import type { VrrpInstance } from '#parsers/keepalived/model.ts'
-
-export type NotifyScript = NonNullable<Candidate['notify']>
-
-/** The first script that keepalived runs when one of these instances becomes MASTER. */
-export function findScript(
-  instances: readonly { readonly candidate?: Candidate | undefined }[],
-): NotifyScript | undefined {
-  return instances.find(({ candidate }) => candidate?.notify)?.candidate?.notify
-}
 
 /** undefined unless this host is the standby of all instances. As real server, it has the VIPs on another interface. */
 export function findStandbyScript(

@@ -1,6 +1,6 @@
 import type { LocalDirectorFacts as LocalFacts } from '@lvs/checks/facts'
-import { judgeSenders, viewDirector } from '@lvs/checks/helpers'
 import type { DirectorOptions } from '@lvs/checks/options'
+import { judgeSenders } from '@lvs/checks/rules'
 import type { AdvertFilter } from '#wire/answer.ts'
 import { summarize } from './summarize.ts'
 
@@ -10,7 +10,7 @@ const mostDrops = 20
 export function describeAdvertFilter(facts: LocalFacts, options: DirectorOptions): AdvertFilter | undefined {
   const { firewall = 'not asked', senders = [] } = facts.packetFilter ?? {}
   if (firewall === 'not asked' || !firewall.ok) return undefined
-  const drops = judgeSenders(viewDirector(facts, options), firewall.value.ruleset, senders)
+  const drops = judgeSenders(facts, options, firewall.value.ruleset, senders)
     .slice(0, mostDrops)
     .flatMap(({ finding, ...drop }) => {
       const { state = finding.state } = options.state.findLast(({ rule }) => rule === finding.rule) ?? {}

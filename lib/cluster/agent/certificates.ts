@@ -1,7 +1,7 @@
 import { parseEndpoint } from '@lvs/checks/core'
 import type { Conversation, ServiceFacts } from '@lvs/checks/facts'
-import { endOf } from '@lvs/checks/helpers'
 import type { ServiceOptions } from '@lvs/checks/options'
+import { endOf } from '@lvs/checks/probe'
 import type { Call } from '@lvs/checks/runtime'
 import type { Range } from '@lvs/plugin'
 import { applyStates } from '@lvs/plugin/runner'

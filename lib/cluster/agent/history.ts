@@ -1,5 +1,4 @@
 import type { InstanceLog, LocalDirectorFacts as LocalFacts } from '@lvs/checks/facts'
-import { isOfNamesake } from '@lvs/checks/helpers'
 import {
   findReloads,
   findServerChanges,
@@ -9,7 +8,7 @@ import {
   listOutbreaks,
   type Reload,
 } from '@lvs/checks/parsers'
-import { readLogOf, valueIfOk } from '@lvs/checks/probe'
+import { isOfNamesake, readLogOf, valueIfOk } from '@lvs/checks/probe'
 import { shorten, spell } from '@lvs/plugin/text'
 import type { History, LogEvent, Past } from '#wire/answer.ts'
 import { logNotes } from '#wire/write-answer.ts'

@@ -3,7 +3,7 @@
 import { type NoteSource, reportSource } from '@lvs/checks/balancers'
 import { formatEndpoint, formatService } from '@lvs/checks/core'
 import type { DriftFacts, ExpectedFacts, LocalDirectorFacts as LocalFacts } from '@lvs/checks/facts'
-import { withoutQueued } from '@lvs/checks/helpers'
+import { withoutQueued } from '@lvs/checks/facts'
 import { type Connection, formats, parseConnections, type TableService } from '@lvs/checks/parsers'
 import {
   askCounters,

@@ -3,7 +3,7 @@
 import { familyOf, networkOf } from '@lvs/checks/core'
 import type { LocalDirectorFacts as LocalFacts } from '@lvs/checks/facts'
 import type { Probes } from '@lvs/checks/probe'
-import { readSetting } from '@lvs/checks/shared'
+import { readSetting } from '@lvs/checks/probe'
 import type { Link } from '@lvs/checks/simulation'
 import { undefinedIfEmpty } from '#core/lists.ts'
 

@@ -1,4 +1,5 @@
 import { isOfLoopback } from '@lvs/checks/core'
+import { listOtherServers, noKeepalived } from '@lvs/checks/facts'
 import { defaultConfigs, type Interface, listVipsWithoutVrrp, type Model } from '@lvs/checks/parsers'
 import {
   type ConfigLocation,
@@ -9,7 +10,6 @@ import {
   readModel,
   valueIfOk,
 } from '@lvs/checks/probe'
-import { listOtherServers, noKeepalived } from '@lvs/checks/shared'
 import type { Deadline } from '@lvs/plugin'
 import { hasKeepalived, listCalls, listCallsOfDirector, readNrpe } from './nrpe-calls.ts'
 

@@ -15,7 +15,7 @@ import type {
   LocalDirectorFacts as LocalFacts,
   RealServerFacts,
 } from '@lvs/checks/facts'
-import { compareFacts, listOwnServices, listSources, locateVips } from '@lvs/checks/helpers'
+import { compareFacts, listOwnServices, listSources, locateVips } from '@lvs/checks/facts'
 import type { DirectorOptions } from '@lvs/checks/options'
 import { type Outcome, readHostName, readLocalAddresses, valueIfOk, waitUntilIdle } from '@lvs/checks/probe'
 import type { TableRow } from '@lvs/checks/simulation'

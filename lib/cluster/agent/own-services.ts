@@ -1,4 +1,4 @@
-import type { Readiness } from '@lvs/checks/helpers'
+import type { Readiness } from '@lvs/checks/facts'
 import { readSockets } from '@lvs/checks/probe'
 import { worst } from '@lvs/plugin'
 import { splitWords } from '@lvs/plugin/text'

@@ -1,8 +1,7 @@
 /** NRPE takes no arguments, so a new real server cannot learn its services. It checks all that it could serve instead. */
 
-import { isOfLoopback } from '@lvs/checks/core'
-import { mostChecked } from '@lvs/checks/facts'
-import { findSigns, listPorts } from '@lvs/checks/helpers'
+import { isOfLoopback, listPorts } from '@lvs/checks/core'
+import { findSigns, mostChecked } from '@lvs/checks/facts'
 import { parseLocalRoutes } from '@lvs/checks/parsers'
 import { askIp, readInterfaces, readSockets } from '@lvs/checks/probe'
 import { runInTurns } from '#probe/concurrency.ts'

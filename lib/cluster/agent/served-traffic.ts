@@ -3,7 +3,7 @@
 import type { NoteSource } from '@lvs/checks/balancers'
 import { formatEndpoint, uniqueBy } from '@lvs/checks/core'
 import type { RealServerFacts } from '@lvs/checks/facts'
-import { socketPlaceOf } from '@lvs/checks/helpers'
+import { socketPlaceOf } from '@lvs/checks/facts'
 import type { ServedPort } from '#balancers/proxy/served.ts'
 import { undefinedIfEmpty } from '#core/lists.ts'
 import type { View } from '#wire/answer.ts'

@@ -1,5 +1,5 @@
 import type { LocalDirectorFacts as LocalFacts, LogFacts } from '@lvs/checks/facts'
-import { findLoaded, findStartTime } from '@lvs/checks/helpers'
+import { findLoaded, findStartTime } from '@lvs/checks/facts'
 import type { Candidate, Refusal, Tracker, TrackingLog } from '@lvs/checks/parsers'
 import { valueIfOk } from '@lvs/checks/probe'
 import { findPriority } from '@lvs/checks/simulation'

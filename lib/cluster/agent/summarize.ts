@@ -1,7 +1,6 @@
 import { type About, type Action, type FindingOf, parseEndpoint, unique } from '@lvs/checks/core'
-import { syncDaemonGap } from '@lvs/checks/helpers'
+import { notAsked, syncDaemonGap } from '@lvs/checks/facts'
 import { shareRules } from '@lvs/checks/rules'
-import { notAsked } from '@lvs/checks/shared'
 import { type Gap, metricsOf, statementsOf, worstFirst } from '@lvs/plugin'
 import { say, shorten, spell, spellHint } from '@lvs/plugin/text'
 import { observedIn } from '#core/observed.ts'

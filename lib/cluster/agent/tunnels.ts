@@ -1,6 +1,6 @@
 import { addressesOf, formatService, groupAlike, unique } from '@lvs/checks/core'
 import type { DriftFacts, RealServerFacts } from '@lvs/checks/facts'
-import { listDevices } from '@lvs/checks/helpers'
+import { listDevices } from '@lvs/checks/facts'
 import { servicesOf } from '@lvs/checks/parsers'
 import { readFouPorts, valueIfOk } from '@lvs/checks/probe'
 import type { SentTunnel, TunnelEnds } from '#wire/tunnels.ts'

@@ -2,8 +2,7 @@
 
 import { familyOf } from '@lvs/checks/core'
 import type { LocalDirectorFacts as LocalFacts } from '@lvs/checks/facts'
-import { betweenDirectors, out } from '@lvs/checks/helpers'
-import { mayStop } from '@lvs/checks/parsers'
+import { betweenDirectors, mayStop, out } from '@lvs/checks/parsers'
 import { namesOf } from '#core/lists.ts'
 
 const report = {

@@ -1,9 +1,9 @@
-import { matchInstances } from '@lvs/checks/helpers'
 import {
   type DescribedModel,
   type DescribedVirtualServer,
   findTwinMarks,
   isOwnServer,
+  matchInstances,
 } from '@lvs/checks/parsers'
 import type { Outcome } from '@lvs/checks/probe'
 import { type DirectorSource, vipsOf } from '#site/file/directors.ts'

@@ -1,3 +1,4 @@
+import { fitToDirectors } from '@lvs/checks/advice'
 import {
   type About,
   aboutAll,
@@ -6,17 +7,23 @@ import {
   fix,
   formatService,
   type Hint,
+  listLimit,
   orderBy,
 } from '@lvs/checks/core'
-import { compareModels, type Difference, joinDifferences, listLimit, toFinding } from '@lvs/checks/helpers'
 import {
   type DescribedInstance,
   type DescribedModel,
   type DescribedVirtualServer,
   servicesOf,
 } from '@lvs/checks/parsers'
-import { type Finding as CheckFinding, stateOf } from '@lvs/checks/rules'
-import { fitToDirectors } from '@lvs/checks/shared'
+import {
+  type Finding as CheckFinding,
+  compareModels,
+  type Difference,
+  joinDifferences,
+  stateOf,
+  toFinding,
+} from '@lvs/checks/rules'
 import { group, severity, state } from '@lvs/plugin'
 import { spell } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'

@@ -1,7 +1,7 @@
 /** Asks each director what the VIP is asked: at its own address, or else through its agent. */
 
 import type { Conversation, ServiceFacts } from '@lvs/checks/facts'
-import { isUnheard } from '@lvs/checks/helpers'
+import { isUnheard } from '@lvs/checks/facts'
 import { type Probes, type Target, waitAtMost } from '@lvs/checks/probe'
 import { describeTarget } from '@lvs/checks/runtime'
 import { limitWaiting, readCall, type Timer } from '@lvs/plugin/runner'

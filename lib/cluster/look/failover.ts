@@ -1,7 +1,7 @@
 /** A failover during a run makes some of its results old. They need a second look. */
 
 import { formatEndpoint, parseEndpoint } from '@lvs/checks/core'
-import type { Readiness } from '@lvs/checks/helpers'
+import type { Readiness } from '@lvs/checks/facts'
 import { pause } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { secondsLeft } from '#agent/run-check.ts'

@@ -1,6 +1,6 @@
 /** Some directors get their virtual servers from a notify script, when they become MASTER. */
 
-import { findScript, type NotifyScript } from '@lvs/checks/shared'
+import { findScript, type NotifyScript } from '@lvs/checks/parsers'
 import { listAllServers } from '#parsers/keepalived/all-servers.ts'
 import type { Director, Parts } from './parts.ts'
 import type { Problem } from './problem.ts'

@@ -1,7 +1,7 @@
 /** Sentences about what a prediction cannot tell. */
 
+import { promoteSecondaries } from '@lvs/checks/advice'
 import { type Action, elsewhere, fix, orElse } from '@lvs/checks/core'
-import { promoteSecondaries } from '@lvs/checks/helpers'
 import { mostTrackers } from '@lvs/checks/parsers'
 import type { Doubt } from '@lvs/checks/simulation'
 import { quoteWord } from '@lvs/plugin/text'

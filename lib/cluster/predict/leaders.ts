@@ -1,7 +1,7 @@
 /** VIPs that follow the leader of a database. The database chooses a new one after a failure, but not if keepalived stops. */
 
+import { describeLeaderHint } from '@lvs/checks/advice'
 import { type Action, elsewhere, fix, unique } from '@lvs/checks/core'
-import { describeLeaderHint } from '@lvs/checks/helpers'
 import type { Director, Event, Obstacle, Situation } from '@lvs/checks/simulation'
 import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'

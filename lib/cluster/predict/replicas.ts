@@ -1,7 +1,7 @@
 /** A failover to a replica with old data loses writes. An earlier test of the failover does not change that. */
 
+import { adviseOnReplication } from '@lvs/checks/advice'
 import { describeReplication, elsewhere, isBroken, look } from '@lvs/checks/core'
-import { adviseOnReplication } from '@lvs/checks/helpers'
 import type { Gap } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'

@@ -1,7 +1,7 @@
 /** Why a VIP stays on a director where its service fails, or would do so: the reason, its sentence and its advice. */
 
+import { explainObstacle, nameTrackers, type Subject } from '@lvs/checks/advice'
 import { type Action, describeAge, fix, look } from '@lvs/checks/core'
-import { explainObstacle, nameTrackers, type Subject } from '@lvs/checks/helpers'
 import type { Refusal } from '@lvs/checks/parsers'
 import type { Deafness, Obstacle } from '@lvs/checks/simulation'
 import { plural, spell } from '@lvs/plugin/text'

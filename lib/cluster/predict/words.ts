@@ -1,5 +1,6 @@
 /** The words and the advice that several concerns share. */
 
+import { fitToDirectors, type Setting, setSysctls } from '@lvs/checks/advice'
 import {
   type About,
   type Action,
@@ -12,7 +13,6 @@ import {
   shortenKey,
   unique,
 } from '@lvs/checks/core'
-import { fitToDirectors, type Setting, setSysctls } from '@lvs/checks/shared'
 import type { Gap } from '@lvs/plugin'
 import { count, joinWords, plural } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'

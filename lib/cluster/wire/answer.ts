@@ -1,7 +1,7 @@
 /** What an agent reports: the results of its checks, and a view of its host. `catch` drops a value that only a later agent knows. */
 
 import type { About } from '@lvs/checks/core'
-import { type Readiness, socketStates } from '@lvs/checks/helpers'
+import { type Readiness, socketStates } from '@lvs/checks/facts'
 import {
   type Candidate,
   type Cause,

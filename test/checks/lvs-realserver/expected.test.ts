@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { formatEndpoint } from '../../../lib/checks/core/endpoint.ts'
+import type { ServicePort } from '../../../lib/checks/core/service.ts'
 import {
   type Named,
   targetLimit,
@@ -7,7 +8,6 @@ import {
   targetsOfOptions,
 } from '../../../lib/checks/lvs-realserver/expected/targets.ts'
 import type { Target } from '../../../lib/checks/lvs-realserver/facts.ts'
-import type { ServicePort } from '../../../lib/checks/lvs-realserver/option-types.ts'
 import { readConfig } from '../../../lib/checks/parsers/keepalived/read.ts'
 import { sourcesOf } from '../../support/config-sources.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { runsScriptAsMaster } from '../../../lib/checks/lvs-realserver/on-director/notify.ts'
+import { runsScriptAsMaster } from '../../../lib/checks/parsers/keepalived/notify.ts'
 import { modelOf } from '../../cluster/description/support.ts'
 
 const instance = (name: string, id: number, line = ''): string =>

@@ -1,6 +1,6 @@
 import { execFileSync, spawnSync } from 'node:child_process'
 import { expect, test } from 'vitest'
-import { fixFlaw } from '../../../lib/checks/lvs-realserver/vip-script/flaw.ts'
+import { fixFlaw } from '../../../lib/checks/advice/script-flaw.ts'
 import { gatherScript } from '../../../lib/checks/lvs-realserver/vip-script/gather.ts'
 import { world } from '../../../lib/checks/runtime/real-probes.ts'
 import { writeVipScript } from '../../cluster/boot/vip-script.ts'

@@ -64,6 +64,7 @@ export const directReaders: readonly string[] = [
   'checks/probe/host/arp.ts',
   'cluster/probe/boot/files.ts',
   'cluster/probe/boot/rules.ts',
+  'checks/probe/host/capabilities.ts',
   'checks/probe/host/dmesg.ts',
   'checks/probe/host/drop-ins.ts',
   'checks/probe/host/filter-program.ts',

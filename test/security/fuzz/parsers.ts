@@ -79,6 +79,9 @@ const parserFiles = [
   'lib/plugin/options/extra-opts/ini.ts',
 ]
 
+/** It parses words, not a text. The targets of the checks cover the parser of options. */
+const commandLine = 'lib/cluster/core/command.ts'
+
 /** Each function parseXxx() of these files. Its seeds are the fixtures in which it finds something. */
 export async function listParsers(): Promise<Target[]> {
   const samples: string[] = JSON.parse(readFixtures('fuzz/samples.json').join(''))
@@ -89,7 +92,7 @@ export async function listParsers(): Promise<Target[]> {
     ...readFixtures('{arp,connections,iproute,ipvs,ping,log,proxy}/**/*.{txt,json,log}'),
   ]
   const targets: Target[] = []
-  for (const path of globSync(parserFiles, { cwd: root }).sort()) {
+  for (const path of globSync(parserFiles, { cwd: root, exclude: [commandLine] }).sort()) {
     for (const [name, parse] of Object.entries<(...words: unknown[]) => unknown>(
       await import(join(root, path)),
     )) {

@@ -1,5 +1,3 @@
-import { findLeadingPlace, type Phrase, say } from '@lvs/plugin/text'
-import { partsOf } from '#core/phrase.ts'
 import type { ConfigRuleId } from '../rules.ts'
 
 /** What the sentence of a mistake says about the present. A running keepalived, or a client, can show the opposite. */
@@ -23,14 +21,3 @@ export const claims: Readonly<Partial<Record<string, Claim>>> = {
   'endless-host': 'no answer',
   'endless-range': 'no answer',
 } satisfies Partial<Record<ConfigRuleId, Claim>>
-
-/** The variant of a mistake whose effect has not begun. */
-export const nextStart: string = 'next-start'
-
-/** @param mistake the sentence of an agent begins with its place, which must stay in front */
-export function describeRisk(mistake: Phrase, event: string = 'start or reload'): Phrase {
-  const [first = '', ...rest] = partsOf(mistake)
-  const place: string | undefined = typeof first === 'string' ? findLeadingPlace(first) : undefined
-  if (typeof first !== 'string' || place === undefined) return say`risk for the next ${event}: ${mistake}`
-  return say`${place}: ${describeRisk({ parts: [first.slice(place.length + 2), ...rest] }, event)}`
-}

@@ -1,6 +1,7 @@
 import { joinWords, withVerb } from '@lvs/plugin/text'
+import { describeRisk, nextStart } from '#advice/forecast.ts'
 import type { Finding } from '#findings.ts'
-import { claims, describeRisk, nextStart } from './claims.ts'
+import { claims } from './claims.ts'
 import type { RunningFacts } from './facts.ts'
 
 /** A mistake keeps its state, because a script may check the file before a reload. But it claims nothing against what runs. */

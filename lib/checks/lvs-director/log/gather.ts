@@ -1,4 +1,5 @@
 import type { Deadline } from '@lvs/plugin'
+import { countCauses, describeCause } from '#advice/role-changes.ts'
 import { fix } from '#core/action.ts'
 import { ownAddressesOf } from '#core/address.ts'
 import type { LogLine, LogReading, ServerChange } from '#parsers/log/event.ts'
@@ -10,7 +11,7 @@ import { followTracking } from '#parsers/log/tracking.ts'
 import { findTroubles } from '#parsers/log/troubles.ts'
 import { findRepeatedLines } from '#parsers/log/unknown-lines.ts'
 import { noteGap } from '#probe/gaps.ts'
-import { type LogOwner, readLogOf } from '#probe/host/keepalived-log.ts'
+import { isOfNamesake, type LogOwner, readLogOf } from '#probe/host/keepalived-log.ts'
 import { addDeletedLines } from '#probe/host/log-memory.ts'
 import type { LastRun } from '#probe/host/log-request.ts'
 import { explainSilence } from '#probe/host/log-silence.ts'
@@ -18,7 +19,6 @@ import { failure, type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { ExpectedInstance, InterfaceFacts, LocalFacts } from '../facts.ts'
 import { type DirectorOptions, usual } from '../options.ts'
-import { countCauses, describeCause } from './causes.ts'
 import { digestRoles } from './digest-roles.ts'
 import type { FlappingServer, LogFacts } from './facts.ts'
 
@@ -132,12 +132,6 @@ export function digest(
     reloads: findReloads(lines).slice(-keptReloads),
     restless: findFlappingServers(findServerChanges(recent)),
   }
-}
-
-/** Any user can call a program keepalived, and let it crash. The real one has logged with this process id. */
-export function isOfNamesake({ source, text }: LogLine, { pids }: LogReading): boolean {
-  const pid = source === 'kernel' ? /^(?:traps: )?keepalived\[(\d+)\]/.exec(text)?.[1] : undefined
-  return pid !== undefined && pids?.includes(Number(pid)) === false
 }
 
 /** Finds hosts that come and go. A removal only counts if the server was added again since the last one. */

@@ -1,7 +1,7 @@
 import { addressesOf, familyOf, ownAddressesOf } from '#core/address.ts'
+import { betweenDirectors, into, out } from '#parsers/firewall/packet.ts'
 import type { Journey } from '#shared/packet-filter/packet-to-follow.ts'
 import type { ExpectedInstance, NetworkFacts } from '../facts.ts'
-import { betweenDirectors, into, out } from './packets-to-follow.ts'
 
 export type Direction = 'in' | 'out'
 

@@ -1,5 +1,6 @@
 import { familyOf } from '#core/address.ts'
 import type { Packet } from '#parsers/firewall/packet.ts'
+import { answersThroughNat, betweenDirectors, into, out } from '#parsers/firewall/packet.ts'
 import type { Hook } from '#parsers/firewall/ruleset.ts'
 import type { Journey } from '#shared/packet-filter/packet-to-follow.ts'
 import type { ExpectedFacts, ExpectedInstance } from '../facts.ts'
@@ -12,9 +13,6 @@ export interface DirectorJourney extends Journey {
   readonly service: BalancedService
   readonly server?: BalancedServer
 }
-
-export const into: readonly Hook[] = ['prerouting', 'input']
-export const out: readonly Hook[] = ['output', 'postrouting']
 
 /** A packet is on this interface; on any if it is unknown. */
 const on = (link: string | undefined) => (link === undefined ? undefined : [link])
@@ -138,20 +136,6 @@ function statesOfNext(
   return [loose ? 'new' : 'invalid']
 }
 
-/** An answer without a known connection is invalid if it confirms one, and new otherwise. */
-export function answersThroughNat(
-  isTcp: boolean,
-  conntrack: boolean | undefined,
-): Pick<Packet, 'states' | 'flags'>[] {
-  if (conntrack === undefined) return [{}]
-  if (!isTcp) return [{ states: [conntrack ? 'established' : 'new'] }]
-  if (conntrack) return [{ states: ['established'], flags: ['syn', 'ack'] }]
-  return [
-    { states: ['invalid'], flags: ['syn', 'ack'] },
-    { states: ['new'], flags: ['ack'] },
-  ]
-}
-
 /** keepalived connects to the real server, and gets an answer. */
 function followChecks(
   service: BalancedService,
@@ -176,8 +160,6 @@ function followChecks(
     { kind: 'reply', service, server, hooks: into, packet: reply },
   ]
 }
-
-export const betweenDirectors = { states: ['new'], mark: 0, skipsNat: true } as const
 
 /** Connections that the sync daemon receives from the other director, and those that it sends there. */
 export function listCopies(daemon: ExpectedFacts['syncDaemon']): Journey[] {

@@ -1,14 +1,14 @@
 import { count, joinWords, say } from '@lvs/plugin/text'
+import { withoutForecast } from '#advice/forecast.ts'
+import { keepFilterRule, setSysctls } from '#advice/lasting.ts'
 import { type Action, fix, joinCommands } from '#core/action.ts'
 import { addressesOf, familyOf } from '#core/address.ts'
 import { hostAt, placeholder } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
-import { keepFilterRule, setSysctls } from '#shared/lasting.ts'
 import type { LocalFacts, OwnTableFacts, Target } from '../facts.ts'
 import { isHolder } from '../interfaces/director-links.ts'
 import { reportUnreadableSetting } from '../settings/rules.ts'
 import { aboutVips, isInUse, type Vip } from '../vips/vip-state.ts'
-import { withoutForecast } from '../words.ts'
 import { report } from './rules.ts'
 
 /** This host is a director of the service. As MASTER it has the VIP, and its answers need no other director. */

@@ -1,5 +1,5 @@
 import { familyOf, isOfLoopback, parseAddress, vipsOf } from '#core/address.ts'
-import type { Service } from '#core/service.ts'
+import type { Service, ServicePort } from '#core/service.ts'
 import type {
   DescribedModel,
   DescribedRealServer,
@@ -8,7 +8,6 @@ import type {
 import type { Method } from '#parsers/keepalived/model.ts'
 import { servicesOf } from '#parsers/keepalived/services.ts'
 import type { Expected, Target } from '../facts.ts'
-import type { ServicePort } from '../option-types.ts'
 
 /** The most services that the check looks at: a short line of keepalived.conf may contain a range of addresses. */
 export const targetLimit = 2_000

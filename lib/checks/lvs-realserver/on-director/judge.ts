@@ -1,6 +1,7 @@
 import { group, state } from '@lvs/plugin'
 import { describeUnmatched } from '@lvs/plugin/runner'
 import { joinWords, quoteWord, say, spell, withVerb } from '@lvs/plugin/text'
+import { withoutForecast } from '#advice/forecast.ts'
 import { spellLog } from '#balancers/balancers.ts'
 import { describeSkipped } from '#balancers/program.ts'
 import { fix, look } from '#core/action.ts'
@@ -26,7 +27,7 @@ import {
   judgeUnreadableSockets,
 } from '../service/judge.ts'
 import { report as reportSockets } from '../service/rules.ts'
-import { aboutTargets, withoutForecast } from '../words.ts'
+import { aboutTargets } from '../words.ts'
 import { isUntested, listOwnServices, type OwnService, type Readiness } from './readiness.ts'
 import { report } from './rules.ts'
 

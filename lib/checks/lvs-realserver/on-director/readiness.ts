@@ -1,11 +1,11 @@
 import { isOfLoopback } from '#core/address.ts'
+import { keyOfService } from '#core/service.ts'
 import { isWildcard } from '#parsers/host/socket.ts'
 import { readingOf } from '#shared/packet-filter/facts.ts'
 import { findBlockades } from '#shared/packet-filter/packet-to-follow.ts'
 import type { LocalFacts, OwnVip, Target } from '../facts.ts'
 import { listJourneys } from '../packet-filter/packets-to-follow.ts'
 import { findListening, type Listening } from '../service/listening.ts'
-import { keyOfService } from '../words.ts'
 
 /**
  * `VIP only`: a request to another address does not reach the service. `forwarded`: the packet filter sends the port elsewhere.

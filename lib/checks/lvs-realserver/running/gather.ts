@@ -1,5 +1,6 @@
 import { type Deadline, remaining } from '@lvs/plugin'
 import { formatEndpoint } from '#core/endpoint.ts'
+import { keyOfService } from '#core/service.ts'
 import { selectLocal } from '#probe/host/local-addresses.ts'
 import { readAnswered } from '#probe/host/sockets.ts'
 import { valueIfOk } from '#probe/outcome.ts'
@@ -10,7 +11,6 @@ import { readingOf } from '#shared/packet-filter/facts.ts'
 import type { LocalFacts, Target } from '../facts.ts'
 import { groupByTunnel, listDevices } from '../tunnel/devices.ts'
 import { judgeUnpacking } from '../tunnel/unpacking.ts'
-import { keyOfService } from '../words.ts'
 
 /** A healthy host costs nothing: the check only watches the connections if a setting seems to stop them. */
 export async function addConnected(

@@ -1,8 +1,8 @@
 import { isOfLoopback } from '#core/address.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
+import type { ServicePort } from '#core/service.ts'
 import { isWildcard, type Socket, servesAddress } from '#parsers/host/socket.ts'
 import { type SocketFacts, servedAddress, type Target } from '../facts.ts'
-import type { ServicePort } from '../option-types.ts'
 
 /** The port of a target: is it open, and where? */
 export interface Listening {

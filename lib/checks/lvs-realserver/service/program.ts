@@ -1,12 +1,12 @@
 import { joinWords, quoteWord } from '@lvs/plugin/text'
+import { allowAbsent } from '#advice/kernel.ts'
+import { commandToStart } from '#advice/lasting.ts'
 import { type Action, fix, look, runCommand } from '#core/action.ts'
-import { familyOf } from '#core/address.ts'
 import { describeAge } from '#core/days.ts'
+import type { ServicePort } from '#core/service.ts'
 import type { Unit } from '#probe/host/idle-units.ts'
 import type { ListeningProgram } from '#probe/host/listeners.ts'
-import { commandToSet, commandToStart, keepSysctls, type Setting } from '#shared/lasting.ts'
 import type { SocketFacts } from '../facts.ts'
-import type { ServicePort } from '../option-types.ts'
 
 /** The program that has all of these ports. */
 export function programOf(
@@ -87,16 +87,4 @@ function adviseUnit(own: Unit, vips: readonly string[]): Action[] {
     look('Read why it has failed', `journalctl -n 30 -u ${quoteWord(unit)}`),
     fix('Fix that, then start it', again),
   ]
-}
-
-/** @param start the command that starts the program, if it is known */
-export function allowAbsent(vips: readonly string[], start: string | undefined): Action {
-  const settings = [...new Set(vips.map(familyOf))].map(
-    (family): Setting => [`net.ipv${family}.ip_nonlocal_bind`, 1],
-  )
-  const text: string = 'Let it listen on a VIP that the host does not have yet'
-  const command: string = commandToSet(settings)
-  const action =
-    start === undefined ? fix(`${text}, then start it`, command) : fix(text, `${command}; ${start}`)
-  return keepSysctls(action, settings)
 }

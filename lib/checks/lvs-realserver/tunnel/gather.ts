@@ -1,8 +1,8 @@
 import type { Deadline } from '@lvs/plugin'
 import type { Interface } from '#parsers/host/interface.ts'
 import { readFouPorts } from '#probe/host/iproute.ts'
+import { readSetting } from '#probe/host/sysctl.ts'
 import type { Probes } from '#probe/probes.ts'
-import { readSetting } from '#shared/kernel/gather.ts'
 import type { LocalFacts, Target } from '../facts.ts'
 import { isTunnel } from '../interfaces/director-links.ts'
 

@@ -1,6 +1,8 @@
 /** Whether a real server unpacks what the directors send. The monitoring host asks this too, if only it knows both. */
 
 import { joinWords, type Phrase, plural, quoteWord, say } from '@lvs/plugin/text'
+import { linkRaising, looseRpFilter } from '#advice/kernel.ts'
+import { commandToSet, keepNetwork, keepSysctls, type Setting } from '#advice/lasting.ts'
 import { type Action, elsewhere, fix, runCommand } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
 import type { About } from '#core/finding.ts'
@@ -10,8 +12,6 @@ import type { Finding } from '#findings.ts'
 import { effective, type InterfaceSetting } from '#parsers/host/arp-settings.ts'
 import type { FouPort } from '#parsers/host/fou-port.ts'
 import type { Interface } from '#parsers/host/interface.ts'
-import { linkRaising, looseRpFilter } from '#shared/kernel/commands.ts'
-import { commandToSet, keepNetwork, keepSysctls, type Setting } from '#shared/lasting.ts'
 import { report as reportPath } from '../path/rules.ts'
 import { report } from './rules.ts'
 

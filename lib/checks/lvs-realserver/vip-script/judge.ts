@@ -1,11 +1,11 @@
 import { state } from '@lvs/plugin'
 import { quoteWord } from '@lvs/plugin/text'
+import { describeFlaw, fixFlaw } from '#advice/script-flaw.ts'
 import { look } from '#core/action.ts'
 import type { Finding } from '#findings.ts'
 import { judgeBackup } from '#keepalived-config/backup/judge.ts'
 import type { ScriptFacts } from '../facts.ts'
 import type { RealServerOptions } from '../options.ts'
-import { describeFlaw, fixFlaw } from './flaw.ts'
 import { report } from './rules.ts'
 
 /** The findings about the script and its backup. Those of a good backup are OK. */

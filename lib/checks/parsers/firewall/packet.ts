@@ -1,3 +1,5 @@
+import type { Hook } from './ruleset.ts'
+
 /**
  * A packet to follow through the rules. A missing field is unknown: a rule with a condition about it may match or not.
  */
@@ -53,4 +55,24 @@ export interface Packet {
 /** Only the first packet of a connection meets the rules of NAT. */
 export function meetsNat({ states, skipsNat }: Packet): boolean {
   return !skipsNat && states?.every(state => state === 'new') === true
+}
+
+export const into: readonly Hook[] = ['prerouting', 'input']
+
+export const out: readonly Hook[] = ['output', 'postrouting']
+
+export const betweenDirectors = { states: ['new'], mark: 0, skipsNat: true } as const
+
+/** An answer without a known connection is invalid if it confirms one, and new otherwise. */
+export function answersThroughNat(
+  isTcp: boolean,
+  conntrack: boolean | undefined,
+): Pick<Packet, 'states' | 'flags'>[] {
+  if (conntrack === undefined) return [{}]
+  if (!isTcp) return [{ states: [conntrack ? 'established' : 'new'] }]
+  if (conntrack) return [{ states: ['established'], flags: ['syn', 'ack'] }]
+  return [
+    { states: ['invalid'], flags: ['syn', 'ack'] },
+    { states: ['new'], flags: ['ack'] },
+  ]
 }

@@ -89,3 +89,12 @@ export function listTrackers(watches: readonly Watch[]): Tracker[] {
     .filter(({ kind, weight, ignoredFor }) => kind !== 'interface' || (weight !== 0 && !ignoredFor))
     .map(({ mark, rise, looksFor, downDelay, upDelay, isOfGroup, ...tracker }) => tracker)
 }
+
+export type NotifyScript = NonNullable<Candidate['notify']>
+
+/** The first script that keepalived runs when one of these instances becomes MASTER. */
+export function findScript(
+  instances: readonly { readonly candidate?: Candidate | undefined }[],
+): NotifyScript | undefined {
+  return instances.find(({ candidate }) => candidate?.notify)?.candidate?.notify
+}

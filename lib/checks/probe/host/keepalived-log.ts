@@ -3,7 +3,7 @@ import type { Deadline } from '@lvs/plugin'
 import { fix } from '#core/action.ts'
 import { keepalivedUnit } from '#core/systems.ts'
 import { findMount, translatePath } from '#parsers/host/mounts.ts'
-import type { LogReading } from '#parsers/log/event.ts'
+import type { LogLine, LogReading } from '#parsers/log/event.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import type { Manager } from './keepalived-manager.ts'
@@ -154,4 +154,10 @@ const syslogSocket = '/dev/log'
 async function sharesSyslog(root: string, pid: number, probes: Probes): Promise<boolean> {
   if (await isSameFile(root + syslogSocket, syslogSocket, probes)) return true
   return findMount(syslogSocket, await readMounts(pid, probes))?.place === syslogSocket
+}
+
+/** Any user can call a program keepalived, and let it crash. The real one has logged with this process id. */
+export function isOfNamesake({ source, text }: LogLine, { pids }: LogReading): boolean {
+  const pid = source === 'kernel' ? /^(?:traps: )?keepalived\[(\d+)\]/.exec(text)?.[1] : undefined
+  return pid !== undefined && pids?.includes(Number(pid)) === false
 }

@@ -1,4 +1,5 @@
 import { quote } from '@lvs/plugin/text'
+import type { InterfaceSetting } from '#parsers/host/arp-settings.ts'
 import { noteGap } from '../gaps.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
@@ -20,4 +21,16 @@ export async function readSysctl(
   if (/^-?\d{1,20}\n$/.test(content.value)) return success(Number(content.value))
   const text = `${path} is ${quote(content.value.trim(), 40)}, expected a line with a number`
   return noteGap(name, failure('malformed', text), probes)
+}
+
+/** A setting of IPv4 with a value for all interfaces and one for each, such as rp_filter. */
+export async function readSetting(
+  link: string,
+  setting: string,
+  probes: Pick<Probes, 'readFile'>,
+): Promise<Outcome<InterfaceSetting>> {
+  const read = (place: string) => readSysctl(['net', 'ipv4', 'conf', place, setting], probes)
+  const [all, own] = await Promise.all([read('all'), read(link)])
+  if (!all.ok) return all
+  return own.ok ? success({ all: all.value, own: own.value }) : own
 }

@@ -47,3 +47,8 @@ export interface Timed {
   /** An overloaded host has taken this time from `totalMs`, but the server may have needed it too. */
   readonly lostMs?: number
 }
+
+/** The certificate of the chain that expires first. */
+export function endOf(tls: TlsFacts): Expiry {
+  return tls.expiringIssuer ?? tls
+}

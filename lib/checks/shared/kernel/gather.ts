@@ -1,9 +1,8 @@
 import type { Deadline } from '@lvs/plugin'
-import type { InterfaceSetting } from '#parsers/host/arp-settings.ts'
 import { readLink } from '#probe/host/link.ts'
 import { readSysctl } from '#probe/host/sysctl.ts'
 import { readShapers } from '#probe/host/traffic-control.ts'
-import { type Outcome, success } from '#probe/outcome.ts'
+import type { Outcome } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { SlowLink } from './facts.ts'
 
@@ -34,16 +33,4 @@ export async function readConntrack(
 /** `missing` if the interface has no IPv6 at all. */
 export function readDisableIpv6(link: string, probes: Reading): Promise<Outcome<number>> {
   return readSysctl(['net', 'ipv6', 'conf', link, 'disable_ipv6'], probes)
-}
-
-/** A setting of IPv4 with a value for all interfaces and one for each, such as rp_filter. */
-export async function readSetting(
-  link: string,
-  setting: string,
-  probes: Reading,
-): Promise<Outcome<InterfaceSetting>> {
-  const read = (place: string) => readSysctl(['net', 'ipv4', 'conf', place, setting], probes)
-  const [all, own] = await Promise.all([read('all'), read(link)])
-  if (!all.ok) return all
-  return own.ok ? success({ all: all.value, own: own.value }) : own
 }

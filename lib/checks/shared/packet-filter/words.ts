@@ -1,11 +1,11 @@
 import { joinWords, plural, quoteWord, shorten } from '@lvs/plugin/text'
+import { keepFilterRule } from '#advice/lasting.ts'
 import { type Action, cutting, fix, runCommand } from '#core/action.ts'
 import type { Values } from '#core/values.ts'
 import { describeRule as summarizeRule } from '#parsers/firewall/describe-rule.ts'
 import type { FilterPosition, Stop } from '#parsers/firewall/follow.ts'
 import type { Packet } from '#parsers/firewall/packet.ts'
 import { type Chain, programIn, type Rule, removalOf } from '#parsers/firewall/ruleset.ts'
-import { keepFilterRule } from '../lasting.ts'
 import type { FirewallFacts } from './facts.ts'
 import { adviseOwner, findOwner, findZoneOf } from './owners.ts'
 

@@ -1,8 +1,8 @@
+import { adviseGrant } from '#advice/database.ts'
 import { noteGap } from '#probe/gaps.ts'
 import { failure } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { ServiceFacts, TcpAttempt } from '../facts.ts'
-import { adviseGrant } from './words.ts'
 
 export function noteHiddenParts(
   protocol: string,

@@ -2,6 +2,7 @@
 
 import { group } from '@lvs/plugin'
 import { count, formatSize, type Phrase, plural, say } from '@lvs/plugin/text'
+import { adviseOnReplication, adviseOnStall } from '#advice/database.ts'
 import { fix, look } from '#core/action.ts'
 import { parseAddress } from '#core/address.ts'
 import { describeAge } from '#core/days.ts'
@@ -17,7 +18,6 @@ import { hostOf } from '../connection/judge.ts'
 import type { ServiceFacts, TcpAttempt } from '../facts.ts'
 import { report } from '../rules.ts'
 import { type TcpGiven, usesLogin } from '../tcp/options.ts'
-import { adviseOnReplication, adviseOnStall } from './words.ts'
 
 interface Database extends Pick<Standing, 'isReadOnly' | 'condition'> {
   readonly protocol: Protocol

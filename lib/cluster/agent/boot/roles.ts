@@ -1,6 +1,6 @@
 import { fix, type Protocol } from '@lvs/checks/core'
 import type { Target } from '@lvs/checks/facts'
-import { listExpected } from '@lvs/checks/helpers'
+import { lacksKeepalived, listExpected, listOtherServers } from '@lvs/checks/facts'
 import { directorOptions, realServerOptions } from '@lvs/checks/options'
 import { filesOf, type Interface, type Model } from '@lvs/checks/parsers'
 import {
@@ -14,7 +14,6 @@ import {
   readWhole,
   success,
 } from '@lvs/checks/probe'
-import { lacksKeepalived, listOtherServers } from '@lvs/checks/shared'
 import type { Deadline } from '@lvs/plugin'
 import { splitWords } from '@lvs/plugin/text'
 import { type Line, listLines } from '#parsers/boot/lines.ts'

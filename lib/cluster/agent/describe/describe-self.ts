@@ -1,5 +1,6 @@
 import { resolve } from 'node:path'
 import { addressesOf, fix, isOfLoopback, look, networkOf, vipsOf } from '@lvs/checks/core'
+import { kernelTable, lacksKeepalived, noKeepalived } from '@lvs/checks/facts'
 import { type DirectorOptions, directorOptions } from '@lvs/checks/options'
 import {
   type ConfigFiles,
@@ -28,7 +29,6 @@ import {
   success,
   valueIfOk,
 } from '@lvs/checks/probe'
-import { kernelTable, lacksKeepalived, noKeepalived } from '@lvs/checks/shared'
 import type { Deadline } from '@lvs/plugin'
 import { quoteWord, splitWords } from '@lvs/plugin/text'
 import { listWithoutDefault } from '#balancers/proxy/defaults.ts'

@@ -1,5 +1,5 @@
 import { keepalivedUnit } from '@lvs/checks/core'
-import { findLoaded, findNewest, findStartTime, listLoads } from '@lvs/checks/helpers'
+import { findLoaded, findNewest, findStartTime, listLoads } from '@lvs/checks/facts'
 import type { DirectorOptions } from '@lvs/checks/options'
 import { type ConfigFiles, filesOf, findReloads, type LogLine, reloadOf } from '@lvs/checks/parsers'
 import {

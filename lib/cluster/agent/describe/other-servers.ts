@@ -1,13 +1,13 @@
-import { compare } from '@lvs/checks/helpers'
-import { type OtherServer, toVirtualServer } from '@lvs/checks/parsers'
-import type { Probes } from '@lvs/checks/probe'
 import {
+  compare,
   type DirectorSetup,
   findOtherServers,
   followEntries,
   type KnownEntry,
   kernelTable,
-} from '@lvs/checks/shared'
+} from '@lvs/checks/facts'
+import { type OtherServer, toVirtualServer } from '@lvs/checks/parsers'
+import type { Probes } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { undefinedIfEmpty } from '#core/lists.ts'
 

@@ -8,7 +8,7 @@ import {
   recentMs,
 } from '@lvs/checks/balancers'
 import type { LocalRealServerFacts as LocalFacts } from '@lvs/checks/facts'
-import { aboutTargets, readOpenFiles } from '@lvs/checks/helpers'
+import { aboutTargets, readOpenFiles } from '@lvs/checks/facts'
 import { findRises, limitSight, readUnitLog } from '@lvs/checks/probe'
 import {
   countSockets,

@@ -1,3 +1,4 @@
+import { raiseFileLimit, setSysctls } from '@lvs/checks/advice'
 import { presentSeconds } from '@lvs/checks/balancers'
 import {
   type About,
@@ -10,7 +11,6 @@ import {
   thisHost,
   untilReboot,
 } from '@lvs/checks/core'
-import { raiseFileLimit, setSysctls } from '@lvs/checks/shared'
 import { state } from '@lvs/plugin'
 import { count, formatCount, quoteWord, say, shorten } from '@lvs/plugin/text'
 import { describeWindow } from '#balancers/traffic/words.ts'

@@ -3,7 +3,7 @@
 import { type FoundProxy, findProxies } from '@lvs/checks/balancers'
 import { rulesFiles, type Setting } from '@lvs/checks/core'
 import type { DirectorFacts, DriftFacts } from '@lvs/checks/facts'
-import { findLoaded, listLoads } from '@lvs/checks/helpers'
+import { findLoaded, listLoads } from '@lvs/checks/facts'
 import type { DirectorOptions } from '@lvs/checks/options'
 import { filesOf, parseTimeouts } from '@lvs/checks/parsers'
 import {

@@ -1,6 +1,7 @@
 /** The settings of the network of this host. */
 
 import { networkOf, type Setting, unique } from '@lvs/checks/core'
+import { explainUnread } from '@lvs/checks/facts'
 import { type Fields, formats, objectsIn, parseObjects, textIn, textsIn } from '@lvs/checks/parsers'
 import {
   askIp,
@@ -11,7 +12,6 @@ import {
   readSockets,
   valueIfOk,
 } from '@lvs/checks/probe'
-import { explainUnread } from '@lvs/checks/shared'
 import { formatCount } from '@lvs/plugin/text'
 import { clusterLimits } from '#core/limits.ts'
 import { listFilterSettings } from '#parsers/settings/filter.ts'

@@ -2,9 +2,8 @@
 
 import { dirname, join } from 'node:path'
 import { checksum, makeChecksum, unique } from '@lvs/checks/core'
-import { searchProgram } from '@lvs/checks/helpers'
 import type { Script } from '@lvs/checks/parsers'
-import { listNames, type Probes } from '@lvs/checks/probe'
+import { listNames, type Probes, searchProgram } from '@lvs/checks/probe'
 
 type FileProbes = Pick<Probes, 'describeFile' | 'readFile' | 'listFolder' | 'door'>
 

@@ -1,5 +1,4 @@
 import { fix, look } from '@lvs/checks/core'
-import { findTraps, textLimit } from '@lvs/checks/helpers'
 import type { Model } from '@lvs/checks/parsers'
 import {
   type ChildRole,
@@ -15,7 +14,9 @@ import {
   readLocated,
   readWhole,
   success,
+  textLimit,
 } from '@lvs/checks/probe'
+import { findTraps } from '@lvs/checks/rules'
 import { type Deadline, exitCodes, type Values } from '@lvs/plugin'
 import { asksFor, type Result, startDeadline } from '@lvs/plugin/runner'
 import { quote } from '@lvs/plugin/text'

@@ -1,10 +1,17 @@
 import { accessSync, constants, realpathSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { fix, look } from '@lvs/checks/core'
-import { accountOf, findStartedPath, lacksInterpreter, lintFiles } from '@lvs/checks/helpers'
 import { changesOf, type Model, type Script } from '@lvs/checks/parsers'
-import { failure, type Outcome, type Probes, success } from '@lvs/checks/probe'
-import { type HostDiagnostic, hostRules, type Rule } from '@lvs/checks/rules'
+import {
+  accountOf,
+  failure,
+  findStartedPath,
+  lacksInterpreter,
+  type Outcome,
+  type Probes,
+  success,
+} from '@lvs/checks/probe'
+import { type HostDiagnostic, hostRules, lintFiles, type Rule } from '@lvs/checks/rules'
 import type { Deadline } from '@lvs/plugin'
 import { quote, quoteWord, spell } from '@lvs/plugin/text'
 import type { Inherited } from './surroundings.ts'

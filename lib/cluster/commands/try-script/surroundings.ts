@@ -1,5 +1,4 @@
 import { readlinkSync } from 'node:fs'
-import { searched } from '@lvs/checks/helpers'
 import { isNewer } from '@lvs/checks/parsers'
 import {
   type ChildRole,
@@ -9,6 +8,7 @@ import {
   processOf,
   readService,
   readTextFile,
+  searched,
   success,
 } from '@lvs/checks/probe'
 

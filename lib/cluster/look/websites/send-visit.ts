@@ -1,9 +1,9 @@
 /** Sends one request to a VIP or a director. The name of the website only goes into SNI and the Host header. */
 
 import { formatEndpoint } from '@lvs/checks/core'
-import { endOf } from '@lvs/checks/helpers'
 import {
   type ConnectionFacts,
+  endOf,
   type Failure,
   failure,
   type HttpReply,

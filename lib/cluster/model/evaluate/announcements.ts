@@ -1,5 +1,6 @@
 /** Routers and clients send the packets for a VIP to the director that has announced it last, even if it has lost the VIP since. */
 
+import { fitToDirectors } from '@lvs/checks/advice'
 import {
   type Action,
   addressesOf,
@@ -12,7 +13,6 @@ import {
   thisHost,
   unique,
 } from '@lvs/checks/core'
-import { fitToDirectors } from '@lvs/checks/shared'
 import { joinWords, quoteWord, say } from '@lvs/plugin/text'
 import { report } from '#rules/cluster.ts'
 import type { Finding } from '#rules/findings.ts'

@@ -1,5 +1,5 @@
+import { adviseOnCause, type Counted, countCauses, describeCause, joinClauses } from '@lvs/checks/advice'
 import { elsewhere, joinAbout, look, orderBy, placeholder } from '@lvs/checks/core'
-import { adviseOnCause, type Counted, countCauses, describeCause, joinClauses } from '@lvs/checks/helpers'
 import { foreignKinds } from '@lvs/checks/parsers'
 import { worst } from '@lvs/plugin'
 import { joinWords, type Phrase, say, spell } from '@lvs/plugin/text'

@@ -1,7 +1,7 @@
 /** The problems of services on a floating address, for the role that each director really has. */
 
 import { fix, thisHost } from '@lvs/checks/core'
-import { reportService as report } from '@lvs/checks/helpers'
+import { reportService as report } from '@lvs/checks/rules'
 import { say } from '@lvs/plugin/text'
 import type { Finding, RuleId } from '#rules/findings.ts'
 import { findRule } from '#rules/rule-index.ts'

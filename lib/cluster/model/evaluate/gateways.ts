@@ -1,7 +1,7 @@
 /** With NAT, the answers of real servers must pass the director that has the VIP. Only the whole cluster shows whether they do. */
 
+import { fitToDirectors } from '@lvs/checks/advice'
 import { daemon, elsewhere, fix, groupAlike, look, thisHost, unique } from '@lvs/checks/core'
-import { fitToDirectors } from '@lvs/checks/shared'
 import { joinWords, say } from '@lvs/plugin/text'
 import { report } from '#rules/cluster.ts'
 import { toProblem } from '../normalize/findings.ts'

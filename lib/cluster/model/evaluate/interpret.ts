@@ -1,9 +1,8 @@
 /** A single check sees one host. The facts of the other hosts decide what its finding means. */
 
 import { type Action, fix, makeReporter, thisHost } from '@lvs/checks/core'
-import { reportDirector as reportOfDirector } from '@lvs/checks/helpers'
 import { namesAddress } from '@lvs/checks/parsers'
-import { remoteRules } from '@lvs/checks/rules'
+import { remoteRules, reportDirector as reportOfDirector } from '@lvs/checks/rules'
 import { joinWords, type Phrase, say } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import type { Finding } from '#rules/findings.ts'

@@ -1,5 +1,5 @@
+import { fitToDirectors } from '@lvs/checks/advice'
 import { addressesOf, daemon, elsewhere, fix, look, thisHost } from '@lvs/checks/core'
-import { fitToDirectors } from '@lvs/checks/shared'
 import { joinWords, type Phrase, say } from '@lvs/plugin/text'
 import { report } from '#rules/cluster.ts'
 import { findLinks, hasTrait } from '#rules/rule-index.ts'

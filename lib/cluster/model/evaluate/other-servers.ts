@@ -1,7 +1,7 @@
 /** No file on a director lists the entries of ipvsadm, a script or ldirectord. Only the cluster knows which ones it needs. */
 
 import { elsewhere, fix, look, shortenKey } from '@lvs/checks/core'
-import { reportDrift as report } from '@lvs/checks/helpers'
+import { reportDrift as report } from '@lvs/checks/rules'
 import { plural, withVerb } from '@lvs/plugin/text'
 import type { Finding } from '#rules/findings.ts'
 import type { Facts } from '../facts.ts'

@@ -1,5 +1,6 @@
 /** A replica with old data passes each health check. Nobody is hurt until a failover. */
 
+import { adviseGrant, adviseOnReplication } from '@lvs/checks/advice'
 import {
   type Action,
   describePause,
@@ -12,7 +13,6 @@ import {
   thisHost,
   unique,
 } from '@lvs/checks/core'
-import { adviseGrant, adviseOnReplication } from '@lvs/checks/helpers'
 import type { Gap } from '@lvs/plugin'
 import { joinWords, say } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'

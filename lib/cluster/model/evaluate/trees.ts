@@ -8,7 +8,7 @@ import {
   type Route,
   type Website,
 } from '@lvs/checks/balancers'
-import { type Circumstances, judgeLeaders, judgePools, judgeUnpacking } from '@lvs/checks/helpers'
+import { type Circumstances, judgeLeaders, judgePools, judgeUnpacking } from '@lvs/checks/rules'
 import { group, statementsOf, worstFirst } from '@lvs/plugin'
 import { override } from '@lvs/plugin/runner'
 import { showsUse } from '#balancers/pool-use.ts'

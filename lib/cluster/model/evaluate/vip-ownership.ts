@@ -1,3 +1,4 @@
+import { fitToDirectors } from '@lvs/checks/advice'
 import {
   type Action,
   addressesOf,
@@ -9,7 +10,6 @@ import {
   runAfter,
   unique,
 } from '@lvs/checks/core'
-import { fitToDirectors } from '@lvs/checks/shared'
 import { joinWords } from '@lvs/plugin/text'
 import type { RuleId } from '#rules/findings.ts'
 import { findLinks } from '#rules/rule-index.ts'

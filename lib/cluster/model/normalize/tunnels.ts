@@ -1,5 +1,5 @@
 import { familyOf, uniqueBy } from '@lvs/checks/core'
-import type { Device, Tunnelled } from '@lvs/checks/helpers'
+import type { Device, Tunnelled } from '@lvs/checks/facts'
 import type { Finding } from '#rules/findings.ts'
 import type { View } from '#wire/answer.ts'
 import type { Snapshot } from '#wire/look.ts'

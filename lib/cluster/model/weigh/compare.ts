@@ -1,8 +1,8 @@
 /** Compares what a problem claims with the evidence of the same run. */
 
+import { nextStart } from '@lvs/checks/advice'
 import { shareOf } from '@lvs/checks/balancers'
 import { addressesOf } from '@lvs/checks/core'
-import { nextStart } from '@lvs/checks/helpers'
 import type { Basis } from '@lvs/checks/rules'
 import { hasTrait, isMisreading } from '#rules/rule-index.ts'
 import type { Entry } from '../evidence/evidence.ts'

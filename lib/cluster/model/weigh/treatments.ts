@@ -1,7 +1,7 @@
 /** The cells of the table in weigh.ts. */
 
+import { describeRisk, nextStart, withoutForecast } from '@lvs/checks/advice'
 import { type Action, elsewhere, fix, look, shortenKey } from '@lvs/checks/core'
-import { describeRisk, nextStart, withoutForecast } from '@lvs/checks/helpers'
 import { formatCount, joinWords, type Phrase, plural, say } from '@lvs/plugin/text'
 import type { Entry } from '../evidence/evidence.ts'
 import type { Parts } from '../parts.ts'

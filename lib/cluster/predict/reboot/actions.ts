@@ -1,4 +1,5 @@
 import { posix } from 'node:path'
+import { type File, fixFlaw, toFileName, writeFiles, writeModules, writeSettings } from '@lvs/checks/advice'
 import {
   type Action,
   familyOf,
@@ -9,8 +10,6 @@ import {
   orElse,
   runCommand,
 } from '@lvs/checks/core'
-import { fixFlaw } from '@lvs/checks/helpers'
-import { type File, toFileName, writeFiles, writeModules, writeSettings } from '@lvs/checks/shared'
 import { quoteWord } from '@lvs/plugin/text'
 import type { Obstacle } from '#probe/boot/effect.ts'
 import type { BootFact } from '#wire/boot.ts'

@@ -1,4 +1,4 @@
-import { describeFlaw } from '@lvs/checks/helpers'
+import { describeFlaw } from '@lvs/checks/advice'
 import { explainLookalike, joinWords } from '@lvs/plugin/text'
 import type { BootFact, Need } from '#wire/boot.ts'
 

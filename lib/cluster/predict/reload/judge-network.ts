@@ -1,8 +1,7 @@
 /** What a new file needs from the network of its own director. */
 
 import { elsewhere, familyOf, fix, groupAlike, isOfLoopback, unique } from '@lvs/checks/core'
-import { contains, spanOf } from '@lvs/checks/parsers'
-import { findScript } from '@lvs/checks/shared'
+import { contains, findScript, spanOf } from '@lvs/checks/parsers'
 import type { VipCourse } from '@lvs/checks/simulation'
 import type { Gap } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'

@@ -1,5 +1,6 @@
 /** The servers to which a new file sends other clients than the loaded one. A health check does not show that they can serve them. */
 
+import type { ServicePort } from '@lvs/checks/core'
 import {
   type Endpoint,
   familyOf,
@@ -10,8 +11,7 @@ import {
   type Tunnel,
   unique,
 } from '@lvs/checks/core'
-import { portsOf } from '@lvs/checks/helpers'
-import type { ServicePort } from '@lvs/checks/options'
+import { portsOf } from '@lvs/checks/facts'
 import type { DescribedModel, DescribedRealServer } from '@lvs/checks/parsers'
 import type { Director } from '@lvs/checks/simulation'
 import type { Cluster } from '#model/cluster.ts'

@@ -1,22 +1,13 @@
 /** What the results of check_lvs_realserver show about a new server. By NRPE, they may be about other services too. */
 
-import { familyOf, fix, fullLength, isInSubnet, joinCommands, thisHost } from '@lvs/checks/core'
+import type { ServicePort } from '@lvs/checks/core'
+import { familyOf, isInSubnet, keyOfService, listPorts, namePorts } from '@lvs/checks/core'
 import type { CheckedVip, Observed } from '@lvs/checks/facts'
-import {
-  judgeUnpacking,
-  keyOfService,
-  listPorts,
-  namePorts,
-  nameVips,
-  reportService,
-  reportVips as reportVip,
-} from '@lvs/checks/helpers'
-import type { ServicePort } from '@lvs/checks/options'
-import { commandToSet, keepSysctls, keepVips, quietArp } from '@lvs/checks/shared'
-import { joinWords, plural, say } from '@lvs/plugin/text'
+import { judgeUnpacking, judgeUnprepared } from '@lvs/checks/rules'
+import { joinWords } from '@lvs/plugin/text'
 import { summarize } from '#agent/summarize.ts'
 import { dependsOnTunnelType } from '#model/normalize/tunnels.ts'
-import type { Finding, RuleId } from '#rules/findings.ts'
+import type { RuleId } from '#rules/findings.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { SentProblem } from '#wire/answer.ts'
 import type { TunnelEnds } from '#wire/tunnels.ts'
@@ -174,23 +165,7 @@ function judgeAbsence(server: NewServer, evidence: Evidence): SentProblem[] {
     !accepted.some(each => isInSubnet(vip, each.address, each.prefix))
   const vips: string[] = server.method === 'NAT' ? [] : server.vips.filter(isMissing)
   const closed: ServicePort[] = listClosedPorts(server, evidence)
-  const findings: Finding[] = vips.length > 0 ? [reportMissingVips(vips)] : []
-  if (closed.length > 0) {
-    const actions = [fix('Start the service')]
-    findings.push(reportService('service-down', `nothing listens on ${namePorts(closed)}`, { actions }))
-  }
-  return findings.flatMap(each => summarize(each).problems)
-}
-
-function reportMissingVips(vips: readonly string[]): Finding {
-  const settings = vips.some(vip => familyOf(vip) === 4) ? quietArp : []
-  const commands: string[] = [
-    ...(settings.length === 0 ? [] : [commandToSet(settings)]),
-    ...vips.map(vip => `ip address add ${vip}/${fullLength(vip)} dev lo`),
-  ]
-  const text = say`${nameVips(vips)} ${plural(vips.length, 'is', 'are')} missing from ${thisHost}`
-  const actions = [keepVips(keepSysctls(fix('Add the VIP', joinCommands(commands)), settings))]
-  return reportVip('vip-not-bound', text, { about: { vips }, actions })
+  return judgeUnprepared(vips, closed).flatMap(each => summarize(each).problems)
 }
 
 /** A server cannot see SNAT on the directors. But its answers return if those of a server with the same gateway do. */

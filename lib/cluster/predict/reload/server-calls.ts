@@ -1,5 +1,4 @@
-import { groupAlike } from '@lvs/checks/core'
-import { listPorts } from '@lvs/checks/helpers'
+import { groupAlike, listPorts } from '@lvs/checks/core'
 import type { NewServer } from './new-servers.ts'
 
 /** The options of one call of check_lvs_realserver. */

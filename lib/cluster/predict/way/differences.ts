@@ -1,8 +1,8 @@
 /** How the director that takes over differs from the one that has the clients. No request passes a gateway, so only that shows its faults. */
 
+import { setSysctls } from '@lvs/checks/advice'
 import { type Action, fix, groupAlike, type Setting } from '@lvs/checks/core'
 import { contains, spanOf } from '@lvs/checks/parsers'
-import { setSysctls } from '@lvs/checks/shared'
 import { count, joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'

@@ -2,7 +2,7 @@
 
 import { hasServer, type Pool } from '@lvs/checks/balancers'
 import { type Action, daemon, elsewhere, fix, runCommand } from '@lvs/checks/core'
-import { findScript } from '@lvs/checks/shared'
+import { findScript } from '@lvs/checks/parsers'
 import type { Situation } from '@lvs/checks/simulation'
 import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'

@@ -1,7 +1,7 @@
 /** A request only proves the network of the holder. That proof also holds for a standby with the same settings. */
 
 import { familyOf, fix, look, type SettingKind } from '@lvs/checks/core'
-import { findScript } from '@lvs/checks/shared'
+import { findScript } from '@lvs/checks/parsers'
 import { findDevice } from '@lvs/checks/simulation'
 import type { Cluster } from '#model/cluster.ts'
 import type { Service } from '#model/parts.ts'

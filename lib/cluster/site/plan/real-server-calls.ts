@@ -1,6 +1,6 @@
 import { addressesOf, familyOf, isInSubnet, unique } from '@lvs/checks/core'
 import type { Target } from '@lvs/checks/facts'
-import { targetsOfModel } from '@lvs/checks/helpers'
+import { targetsOfModel } from '@lvs/checks/facts'
 import type { DescribedModel } from '@lvs/checks/parsers'
 import { listAllServers } from '#parsers/keepalived/all-servers.ts'
 import { findPrefix } from '#simulation/ipvs/gateways.ts'

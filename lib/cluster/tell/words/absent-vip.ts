@@ -1,5 +1,5 @@
+import { allowAbsent } from '@lvs/checks/advice'
 import { addLastingSteps, familyOf, type Hint } from '@lvs/checks/core'
-import { allowAbsent } from '@lvs/checks/helpers'
 import type { Cluster } from '#model/cluster.ts'
 import type { Problem } from '#model/problem.ts'
 

@@ -1,7 +1,7 @@
 /** Sentences about the services that the directors serve themselves. */
 
 import { groupAlike, shortenKey, unique } from '@lvs/checks/core'
-import { isUntested, type Readiness } from '@lvs/checks/helpers'
+import { isUntested, type Readiness } from '@lvs/checks/facts'
 import { joinWords, plural, shorten, withVerb } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'

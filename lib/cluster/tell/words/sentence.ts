@@ -1,6 +1,6 @@
+import { joinClauses } from '@lvs/checks/advice'
 import { listServing } from '@lvs/checks/balancers'
 import { describeAge, groupAlike, type NonEmpty, unique } from '@lvs/checks/core'
-import { joinClauses } from '@lvs/checks/helpers'
 import { count, joinWords, plural, splitSentences, withVerb } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import type { Stay } from '#diagnose/details.ts'

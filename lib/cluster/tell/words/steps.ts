@@ -1,3 +1,4 @@
+import { fitToDirectors, showSnat } from '@lvs/checks/advice'
 import { spellLog } from '@lvs/checks/balancers'
 import {
   type About,
@@ -12,7 +13,6 @@ import {
   shortenKey,
   unique,
 } from '@lvs/checks/core'
-import { fitToDirectors, showSnat } from '@lvs/checks/shared'
 import { joinWords, quoteWord, spellHint, upperFirst } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import type { CutOff } from '#diagnose/details.ts'

@@ -1,7 +1,7 @@
 /** Changes and differences in an alarm. They are facts, so no sentence here calls one the cause. */
 
+import { fitToDirectors } from '@lvs/checks/advice'
 import { daemon, fix, look, splitWarning, unique } from '@lvs/checks/core'
-import { fitToDirectors } from '@lvs/checks/shared'
 import { count, joinWords, plural } from '@lvs/plugin/text'
 import { formatTime } from '#core/time.ts'
 import type { Cluster } from '#model/cluster.ts'

@@ -7,7 +7,7 @@ import {
   toSocket,
 } from '../../../../lib/checks/parsers/host/parse-sockets.ts'
 import { type Socket, servesAddress } from '../../../../lib/checks/parsers/host/socket.ts'
-import { parseEstablished } from '../../../../lib/cluster/probe/connections.ts'
+import { parseEstablished } from '../../../../lib/cluster/parsers/established.ts'
 
 const tcp = `  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode
    0: 0B0200C0:0050 00000000:0000 0A 00000000:00000000 00:00000000 00000000     0        0 1 1 0000000000000000 100 0 0 10 0

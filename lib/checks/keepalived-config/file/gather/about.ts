@@ -1,4 +1,5 @@
 import type { About } from '#core/finding.ts'
+import { listLimit } from '#core/finding.ts'
 import type { Mark } from '#core/mark.ts'
 import { formatService } from '#core/service.ts'
 import type { Values } from '#core/values.ts'
@@ -10,8 +11,6 @@ import { readSocketAddress } from '#parsers/keepalived/values/address.ts'
 import { rules } from '../../rules.ts'
 import type { ConfigDiagnostic } from '../facts.ts'
 
-/** A longer list is omitted, as if the problem concerned everything: one line can make millions of services. */
-export const listLimit = 2048
 /** For all lists together. The worst problems come first, so they keep theirs. */
 const totalLimit = 16 * listLimit
 

@@ -3,6 +3,7 @@ import { quote } from '@lvs/plugin/text'
 import { type Action, fix } from '#core/action.ts'
 import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
 import type { Account, Model, Script } from '#parsers/keepalived/model.ts'
+import { accountOf, usualUser } from '#probe/host/script-start.ts'
 import { failure, type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { HostDiagnostic } from '../rules.ts'
@@ -12,14 +13,6 @@ type AccountFile = 'passwd' | 'group'
 
 /** Whether a user or group exists, as getpwnam(3) and getgrnam(3) answer. */
 export type HasAccount = (table: AccountFile, name: string) => Promise<Outcome<boolean>>
-
-/** The default user of scripts. If it does not exist, they run as root, or with script security not at all. */
-const usualUser = 'keepalived_script'
-
-/** The user that a script runs as: set_script_params_array() of keepalived's notify.c. */
-export function accountOf({ account }: Script, { global }: Model): Account {
-  return account ?? global.scriptUser ?? { user: usualUser }
-}
 
 /**
  * Whether a script runs as root, without enable_script_security. keepalived then uses root if keepalived_script does not

@@ -3,10 +3,9 @@ import { type Action, fix, look, runCommand } from '#core/action.ts'
 import type { GlobalModel, Model, Script } from '#parsers/keepalived/model.ts'
 import { changesOf } from '#parsers/keepalived/version.ts'
 import type { Changeable, FileFacts } from '#probe/files/file-facts.ts'
-import type { Failure, Outcome } from '#probe/outcome.ts'
+import { type DescribeFile, searchProgram } from '#probe/host/script-start.ts'
+import type { Failure } from '#probe/outcome.ts'
 import type { HostDiagnostic } from '../rules.ts'
-
-export type DescribeFile = (path: string) => Promise<Outcome<FileFacts>>
 
 /** Scripts that keepalived cannot run. Each program is reported once, at its first place. */
 export async function lintScripts(
@@ -103,28 +102,6 @@ export function restrictToRoot(program: string, { path }: Changeable): Action {
   return mayBelongToRoot
     ? runCommand(`chown root:root ${quoteWord(path)} && chmod go-w ${quoteWord(path)}`)
     : fix('Move it to a folder that only root can change, such as /usr/local/sbin, and write its new path')
-}
-
-/** The folders in which keepalived looks for a program without a path, in its order. */
-export const searched = [
-  '/usr/local/sbin',
-  '/usr/local/bin',
-  '/usr/sbin',
-  '/usr/bin',
-  '/sbin',
-  '/bin',
-] as const
-
-/** The first place that has this program, or that this user cannot see. */
-export async function searchProgram(
-  program: string,
-  describeFile: DescribeFile,
-): Promise<{ readonly path: string; readonly found: Outcome<FileFacts> } | undefined> {
-  for (const path of searched.map(folder => `${folder}/${program}`)) {
-    const found = await describeFile(path)
-    if (found.ok || found.kind !== 'missing') return { path, found }
-  }
-  return undefined
 }
 
 function explainSearch(program: string, problem: Failure | undefined): HostDiagnostic {

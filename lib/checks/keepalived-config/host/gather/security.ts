@@ -2,8 +2,9 @@ import { quote } from '@lvs/plugin/text'
 import { groupAlike } from '#core/group-alike.ts'
 import type { Model, Script } from '#parsers/keepalived/model.ts'
 import type { Changeable } from '#probe/files/file-facts.ts'
+import { type DescribeFile, searchProgram } from '#probe/host/script-start.ts'
 import type { HostDiagnostic } from '../rules.ts'
-import { type DescribeFile, restrictToRoot, searchProgram } from './scripts.ts'
+import { restrictToRoot } from './scripts.ts'
 
 /** What decides who can become root through a script. */
 interface Powers {

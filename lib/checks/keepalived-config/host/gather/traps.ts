@@ -4,20 +4,25 @@ import { groupAlike } from '#core/group-alike.ts'
 import { baseName } from '#parsers/host/processes.ts'
 import { readInterpreter } from '#parsers/host/script/script-flaw.ts'
 import type { Model, Script } from '#parsers/keepalived/model.ts'
-import { changesOf } from '#parsers/keepalived/version.ts'
 import type { FileFacts } from '#probe/files/file-facts.ts'
+import {
+  accountOf,
+  type DescribeFile,
+  findStartedPath,
+  lacksInterpreter,
+  searchProgram,
+  textLimit,
+} from '#probe/host/script-start.ts'
 import type { Probes } from '#probe/probes.ts'
 import { installedPrograms } from '#probe/programs/keepalived-version.ts'
 import type { HostDiagnostic } from '../rules.ts'
-import { accountOf } from './accounts.ts'
-import { atScripts, type DescribeFile, searchProgram } from './scripts.ts'
+import { atScripts } from './scripts.ts'
 
 type FileProbes = Pick<Probes, 'describeFile' | 'readFile' | 'readFileStart'>
 
 /** Returns the text of a script; empty if it is unknown. */
 type ReadText = (path: string, facts: FileFacts) => Promise<string>
 
-export const textLimit = 65_536
 /** A large cluster has the same MISC_CHECK for each real server, with other arguments. */
 const mostScripts = 50
 const shells = /^(?:ba|da|a|k)?sh$/
@@ -85,22 +90,6 @@ export async function findTraps(
   ]
 }
 
-/** The path under which keepalived starts a program: check_script_secure() of its notify.c. */
-export async function findStartedPath(
-  path: string,
-  version: string,
-  describe: DescribeFile,
-): Promise<string> {
-  const found = await describe(path)
-  if (!found.ok || changesOf(version).has('keepsProgramName')) return path
-  const { target, direct = path, inode } = found.value
-  if (target === undefined) return direct
-  // The name survives if the folder of the target has it too, as with pkill and pgrep.
-  const beside: string = target.replace(/[^/]*$/, () => baseName(path))
-  const twin = await describe(beside)
-  return twin.ok && twin.value.inode === inode ? beside : target
-}
-
 function lintLink(path: string, started: string): HostDiagnostic[] {
   const [name, target] = [baseName(path), baseName(started)]
   const actsByName = /^(?:killall5|busybox|toybox|coreutils|pg_wrapper|kmod|snap|xtables-\w+-multi)$/
@@ -123,10 +112,6 @@ async function lintSocket(describe: DescribeFile): Promise<HostDiagnostic[]> {
   const text =
     'the script always fails: keepalived gives it to /bin/sh, but only bash can open /dev/tcp and /dev/udp'
   return [{ rule: 'script-needs-shell', text, hint: [useFile] }]
-}
-
-export function lacksInterpreter({ firstLine = '' }: FileFacts): boolean {
-  return /^(?!#!)[\t\n -~]/.test(firstLine) || firstLine.startsWith('\xef\xbb\xbf')
 }
 
 /** Only a keepalived with libmagic gives a file without #! to a shell. That of Debian lacks the library. */

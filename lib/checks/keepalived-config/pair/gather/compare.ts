@@ -1,10 +1,10 @@
 import { joinWords, type Phrase, say } from '@lvs/plugin/text'
 import type { DescribedInstance, DescribedModel } from '#parsers/keepalived/configuration.ts'
+import { type InstancePair, matchInstances } from '#parsers/keepalived/match-instances.ts'
 import type { SyncGroup } from '#parsers/keepalived/model.ts'
 import { directors, opposite, type Side } from '../directors.ts'
 import { contrast, type Difference, difference, missing, useSame } from './difference.ts'
 import { compareInstances } from './instances.ts'
-import { type InstancePair, matchInstances } from './match.ts'
 import { type Addresses, compareServers } from './servers.ts'
 
 type Global = DescribedModel['global']

@@ -1,5 +1,6 @@
 /** Plays each single failure of two directors, as far as their files tell. */
 import type { Phrase } from '@lvs/plugin/text'
+import { type Explanation, explainObstacle } from '#advice/explain-obstacle.ts'
 import type { DescribedModel } from '#parsers/keepalived/configuration.ts'
 import type { Event, Situation, Tracked } from '#simulation/situation.ts'
 import type { Obstacle, VipCourse } from '#simulation/vrrp/course.ts'
@@ -7,7 +8,6 @@ import { play } from '#simulation/vrrp/play.ts'
 import { settle } from '#simulation/vrrp/settle.ts'
 import { listTracked } from '#simulation/vrrp/trackers.ts'
 import { directors, opposite, type Side } from '../directors.ts'
-import { type Explanation, explainObstacle } from '../explain-obstacle.ts'
 
 export type Models = Readonly<Record<Side, DescribedModel>>
 

@@ -1,11 +1,18 @@
 import { judgeMetric, type Metric } from '@lvs/plugin'
 import { say } from '@lvs/plugin/text'
+import {
+  adviseOnCause,
+  checkAdverts,
+  countCauses,
+  describeCause,
+  findCause,
+  joinClauses,
+} from '#advice/role-changes.ts'
 import { describeAge } from '#core/days.ts'
 import { joinAbout } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'
 import { aboutInstances, type DirectorView } from '../../director-view.ts'
 import { limitsOf } from '../../options.ts'
-import { adviseOnCause, checkAdverts, countCauses, describeCause, findCause, joinClauses } from '../causes.ts'
 import type { InstanceLog, LogFacts } from '../facts.ts'
 import { report } from '../rules.ts'
 import { describeCovered, describeWindow } from './covered-time.ts'

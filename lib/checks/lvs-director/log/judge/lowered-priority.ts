@@ -1,4 +1,5 @@
 import { count, quoteWord } from '@lvs/plugin/text'
+import { adviseOnCause } from '#advice/role-changes.ts'
 import { type Action, daemon, fix, look } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'
 import { joinAbout, joinAlike } from '#core/finding.ts'
@@ -6,7 +7,6 @@ import type { Finding } from '#findings.ts'
 import type { Tracker } from '#parsers/keepalived/candidate.ts'
 import { findPriority } from '#simulation/vrrp/priority.ts'
 import { aboutInstances, type DirectorView, type InstanceView } from '../../director-view.ts'
-import { adviseOnCause } from '../causes.ts'
 import type { TrackedFile } from '../facts.ts'
 import { report } from '../rules.ts'
 

@@ -17,6 +17,9 @@ import {
   valuesOfStop,
 } from '#shared/packet-filter/words.ts'
 import type { DirectorView, InstanceView } from '../../director-view.ts'
+import { viewDirector } from '../../director-view.ts'
+import type { LocalFacts } from '../../facts.ts'
+import type { DirectorOptions } from '../../options.ts'
 import {
   type AdvertJourney,
   type Direction,
@@ -58,10 +61,12 @@ interface SenderProblem {
 
 /** With multicast, a director does not know the addresses of the others. The monitoring host does. */
 export function judgeSenders(
-  view: DirectorView,
+  facts: LocalFacts,
+  options: DirectorOptions,
   ruleset: Ruleset,
   senders: readonly string[],
 ): SenderProblem[] {
+  const view = viewDirector(facts, options)
   return view.instances.flatMap(instance => {
     const { expected } = instance
     const isKnown = listAdverts(expected, 'in', view.network).some(each => isStopped(each, {}, ruleset))

@@ -6,6 +6,7 @@ import { placeholder, thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import type { Stop } from '#parsers/firewall/follow.ts'
 import type { Ruleset } from '#parsers/firewall/ruleset.ts'
+import type { NotifyScript } from '#parsers/keepalived/candidate.ts'
 import { judgeLimits, reportUnreadable } from '#shared/packet-filter/judge.ts'
 import { type Blockade, findBlockades } from '#shared/packet-filter/packet-to-follow.ts'
 import {
@@ -16,7 +17,6 @@ import {
   valuesOfStop,
   variantOfStop,
 } from '#shared/packet-filter/words.ts'
-import type { NotifyScript } from '#shared/standby-script.ts'
 import { type DirectorView, findAwaitedScript, holdsVips } from '../../director-view.ts'
 import { listHosts } from '../../words.ts'
 import { type DirectorJourney, listCopies, listJourneys } from '../packets-to-follow.ts'

@@ -1,12 +1,13 @@
 import { quoteWord } from '@lvs/plugin/text'
+import { commandToSet, keepFilterRule, keepSysctls, type Setting } from '#advice/lasting.ts'
 import { type Action, fix } from '#core/action.ts'
 import { joinAbout } from '#core/finding.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import type { Finding } from '#findings.ts'
 import { follow } from '#parsers/firewall/follow.ts'
 import type { Packet } from '#parsers/firewall/packet.ts'
+import { into } from '#parsers/firewall/packet.ts'
 import { type Chain, programIn, type Ruleset } from '#parsers/firewall/ruleset.ts'
-import { commandToSet, keepFilterRule, keepSysctls, type Setting } from '#shared/lasting.ts'
 import { type Blockade, findBlockades } from '#shared/packet-filter/packet-to-follow.ts'
 import {
   describeRule,
@@ -17,7 +18,7 @@ import {
 } from '#shared/packet-filter/words.ts'
 import { type DirectorView, holdsVips } from '../../director-view.ts'
 import type { BalancedService, PacketFilterFacts } from '../facts.ts'
-import { type DirectorJourney, into, listRemote } from '../packets-to-follow.ts'
+import { type DirectorJourney, listRemote } from '../packets-to-follow.ts'
 import { report } from '../rules.ts'
 import { aboutService, nameServices } from '../services.ts'
 

@@ -1,4 +1,6 @@
 import { joinWords, type Phrase, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
+import { checkCable, linkRaising, restoreRoutes } from '#advice/kernel.ts'
+import { keepNetwork } from '#advice/lasting.ts'
 import { type Action, daemon, joinCommands, look, runCommand } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'
 import type { Observed } from '#core/observed.ts'
@@ -6,8 +8,6 @@ import { placeholder } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import type { Trouble } from '#parsers/log/event.ts'
 import { aboutFaultCause } from '#parsers/log/fault-troubles.ts'
-import { checkCable, linkRaising, restoreRoutes } from '#shared/kernel/commands.ts'
-import { keepNetwork } from '#shared/lasting.ts'
 import {
   aboutInstances,
   allowForChange,

@@ -1,10 +1,10 @@
 import { state } from '@lvs/plugin'
 import { joinWords, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
+import { keepVips } from '#advice/lasting.ts'
 import { type Action, daemon, elsewhere, fix, look, orElse, runCommand } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
-import { keepVips } from '#shared/lasting.ts'
 import { allowForChange, type DirectorView, type InstanceView, namesOf } from '../../director-view.ts'
 import {
   additionCommand,

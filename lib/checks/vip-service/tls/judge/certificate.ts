@@ -2,7 +2,8 @@ import { judgeMetric, type Metric } from '@lvs/plugin'
 import { describeRange, quote, say } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import { describeDays } from '#core/days.ts'
-import type { Expiry, TlsFacts } from '#probe/net/connection-facts.ts'
+import type { TlsFacts } from '#probe/net/connection-facts.ts'
+import { endOf } from '#probe/net/connection-facts.ts'
 import type { Addressee, AttemptVerdict } from '../../connection/judge.ts'
 import type { Conversation } from '../../facts.ts'
 import type { ServiceOptions } from '../../options.ts'
@@ -37,11 +38,6 @@ export function judgeCertificate(
     ],
   })
   return { finding, reason }
-}
-
-/** The certificate of the chain that expires first. */
-export function endOf(tls: TlsFacts): Expiry {
-  return tls.expiringIssuer ?? tls
 }
 
 /** `expired 3 days ago`, `expires in 4 days with its issuer 'R3'` */

@@ -5,6 +5,7 @@ import { addressesOf } from '#core/address.ts'
 import { type About, type ProblemFacts, withoutMetrics } from '#core/finding.ts'
 import { hostAt, listPhrases } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
+import { endOf } from '#probe/net/connection-facts.ts'
 import {
   type AttemptVerdict,
   describeServer,
@@ -19,7 +20,7 @@ import type { ServiceOptions } from '../../options.ts'
 import { report } from '../../rules.ts'
 import type { TcpGiven } from '../../tcp/options.ts'
 import { judgeShare, sumUp, type VirtualService } from '../../vip/judge/connections.ts'
-import { countCertificates, describeEnd, endOf, hasBadCertificate, judgeCertificate } from './certificate.ts'
+import { countCertificates, describeEnd, hasBadCertificate, judgeCertificate } from './certificate.ts'
 
 /** Reports bad certificates under the rule of the first one. */
 function reportCertificates(

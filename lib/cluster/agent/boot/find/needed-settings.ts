@@ -1,5 +1,5 @@
 import { addressesOf, familyOf } from '@lvs/checks/core'
-import { findFacing } from '@lvs/checks/helpers'
+import { findFacing } from '@lvs/checks/facts'
 import { holdingsOf } from '@lvs/checks/parsers'
 import { readSockets } from '@lvs/checks/probe'
 import { readNumbers } from '#parsers/boot/sysctl-files.ts'

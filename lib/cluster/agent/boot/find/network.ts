@@ -1,5 +1,5 @@
 import { familyOf, look, unique, vipsOf } from '@lvs/checks/core'
-import { findFacing, isInNetwork, readLocalRoutes } from '@lvs/checks/helpers'
+import { findFacing, isInNetwork, readLocalRoutes } from '@lvs/checks/facts'
 import {
   holdingsOf,
   type Interface,

@@ -1,10 +1,19 @@
 /** Whether the rules that a boot loads treat the packets of the cluster as the active rules do. */
 
 import { unique } from '@lvs/checks/core'
-import { answersThroughNat, into, out } from '@lvs/checks/helpers'
-import { findDoubt, findTranslation, follow, isDropped, type Packet, type Ruleset } from '@lvs/checks/parsers'
+import type { Journey } from '@lvs/checks/facts'
+import {
+  answersThroughNat,
+  findDoubt,
+  findTranslation,
+  follow,
+  into,
+  isDropped,
+  out,
+  type Packet,
+  type Ruleset,
+} from '@lvs/checks/parsers'
 import { failure, mayAdminister } from '@lvs/checks/probe'
-import type { Journey } from '@lvs/checks/shared'
 import type { Boot } from '#probe/boot/boot.ts'
 import type { Roles } from '../roles.ts'
 import { conclude, doubtPlace, type Found, type FoundNeed } from '../search.ts'

@@ -1,6 +1,5 @@
 import { keepalivedUnit } from '@lvs/checks/core'
-import { runsScriptAsMaster } from '@lvs/checks/helpers'
-import { parseContainerName, parseStarter } from '@lvs/checks/parsers'
+import { parseContainerName, parseStarter, runsScriptAsMaster } from '@lvs/checks/parsers'
 import {
   askSsWithGroups,
   type Manager,

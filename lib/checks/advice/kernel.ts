@@ -2,7 +2,8 @@ import { quoteWord } from '@lvs/plugin/text'
 import { type Action, type Command, cutting, fix, look } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
 import { sysctlName } from '#parsers/host/arp-settings.ts'
-import type { Setting } from '../lasting.ts'
+import type { Setting } from './lasting.ts'
+import { commandToSet, keepSysctls } from './lasting.ts'
 
 export function largerConntrack(limit: number): Setting {
   return ['net.netfilter.nf_conntrack_max', limit * 2]
@@ -51,4 +52,16 @@ export function cuttingRoute(command: string): Command {
 
 export function checkCable(command: string): Action {
   return look('Check the cable and the switch port', command)
+}
+
+/** @param start the command that starts the program, if it is known */
+export function allowAbsent(vips: readonly string[], start: string | undefined): Action {
+  const settings = [...new Set(vips.map(familyOf))].map(
+    (family): Setting => [`net.ipv${family}.ip_nonlocal_bind`, 1],
+  )
+  const text: string = 'Let it listen on a VIP that the host does not have yet'
+  const command: string = commandToSet(settings)
+  const action =
+    start === undefined ? fix(`${text}, then start it`, command) : fix(text, `${command}; ${start}`)
+  return keepSysctls(action, settings)
 }

@@ -2,7 +2,7 @@ import { quoteWord } from '@lvs/plugin/text'
 import { type Action, daemon, elsewhere, fix, look } from '#core/action.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import type { Cause } from '#parsers/log/event.ts'
-import { checkCable } from '#shared/kernel/commands.ts'
+import { checkCable } from './kernel.ts'
 
 /** A cause with its newest detail, and how often it happened. */
 export type Counted<T extends Cause = Cause> = T & { readonly times: number }

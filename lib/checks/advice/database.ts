@@ -1,3 +1,4 @@
+import { quoteWord } from '@lvs/plugin/text'
 import { type Action, fix, look, orElse } from '#core/action.ts'
 import type { Replication } from '#core/replication.ts'
 import type { Stall } from '#parsers/exchange/condition.ts'
@@ -45,4 +46,8 @@ export function adviseGrant(protocol: string): Action {
       ? 'Give the account of the check: GRANT PROCESS, SLAVE MONITOR ON *.*. In MySQL, the second one is REPLICATION CLIENT'
       : 'Give the role of the check: GRANT pg_monitor',
   )
+}
+
+export function describeLeaderHint(script: string): string {
+  return `If only a database leader passes ${quoteWord(script)}, add it to leader-scripts: in the site file, or use --leader-script`
 }

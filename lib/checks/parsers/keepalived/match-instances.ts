@@ -1,5 +1,5 @@
 import { addressesOf, familyOf } from '#core/address.ts'
-import type { DescribedInstance } from '#parsers/keepalived/configuration.ts'
+import type { DescribedInstance } from './configuration.ts'
 
 export type InstancePair = readonly [own: DescribedInstance, peer: DescribedInstance]
 

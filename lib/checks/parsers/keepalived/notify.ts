@@ -1,4 +1,4 @@
-import type { Model, Script } from '#parsers/keepalived/model.ts'
+import type { Model, Script } from './model.ts'
 
 const ofBlock: readonly string[] = ['notify', 'notify_master']
 const ofAll: readonly string[] = ['notify_fifo_script', 'vrrp_notify_fifo_script']

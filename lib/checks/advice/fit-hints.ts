@@ -10,12 +10,15 @@ import {
   type Steps,
   type Verb,
 } from '#core/action.ts'
-import type { Finding } from '#findings.ts'
+import type { FindingOf } from '#core/finding.ts'
 import type { Manager } from '#probe/host/keepalived-manager.ts'
 import { commandToStart } from './lasting.ts'
 
 /** Writes the commands about keepalived for its container or unit. */
-export function fitHints(finding: Finding, manager: Manager | undefined): Finding {
+export function fitHints<Id extends string, Values extends object>(
+  finding: FindingOf<Id, Values>,
+  manager: Manager | undefined,
+): FindingOf<Id, Values> {
   if (manager === undefined) return finding
   const actions = finding.actions?.map(action => fitAction(action, manager))
   const children = finding.children.map(child => fitHints(child, manager))

@@ -1,0 +1,30 @@
+/** `@lvs/checks/advice` has the fixes and explanations that both a check and the cluster print. */
+
+export { adviseGrant, adviseOnReplication, describeLeaderHint } from '../advice/database.ts'
+export {
+  explainObstacle,
+  nameTrackers,
+  promoteSecondaries,
+  type Subject,
+} from '../advice/explain-obstacle.ts'
+export { fitToDirectors } from '../advice/fit-hints.ts'
+export { describeRisk, nextStart, withoutForecast } from '../advice/forecast.ts'
+export { allowAbsent, showSnat } from '../advice/kernel.ts'
+export {
+  type File,
+  raiseFileLimit,
+  type Setting,
+  setSysctls,
+  toFileName,
+  writeFiles,
+  writeModules,
+  writeSettings,
+} from '../advice/lasting.ts'
+export {
+  adviseOnCause,
+  type Counted,
+  countCauses,
+  describeCause,
+  joinClauses,
+} from '../advice/role-changes.ts'
+export { describeFlaw, fixFlaw } from '../advice/script-flaw.ts'

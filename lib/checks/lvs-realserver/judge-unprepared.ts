@@ -1,0 +1,32 @@
+import { plural, say } from '@lvs/plugin/text'
+import { quietArp } from '#advice/kernel.ts'
+import { commandToSet, keepSysctls, keepVips } from '#advice/lasting.ts'
+import { fix, joinCommands } from '#core/action.ts'
+import { familyOf, fullLength } from '#core/address.ts'
+import { thisHost } from '#core/phrase.ts'
+import { namePorts, type ServicePort } from '#core/service.ts'
+import type { Finding } from '#findings.ts'
+import { report as reportService } from './service/rules.ts'
+import { report as reportVip } from './vips/rules.ts'
+import { nameVips } from './words.ts'
+
+/** The findings for a host that is to become a real server, but lacks these VIPs and listens on none of these ports. */
+export function judgeUnprepared(vips: readonly string[], ports: readonly ServicePort[]): Finding[] {
+  const findings: Finding[] = vips.length > 0 ? [reportMissingVips(vips)] : []
+  if (ports.length > 0) {
+    const actions = [fix('Start the service')]
+    findings.push(reportService('service-down', `nothing listens on ${namePorts(ports)}`, { actions }))
+  }
+  return findings
+}
+
+function reportMissingVips(vips: readonly string[]): Finding {
+  const settings = vips.some(vip => familyOf(vip) === 4) ? quietArp : []
+  const commands: string[] = [
+    ...(settings.length === 0 ? [] : [commandToSet(settings)]),
+    ...vips.map(vip => `ip address add ${vip}/${fullLength(vip)} dev lo`),
+  ]
+  const text = say`${nameVips(vips)} ${plural(vips.length, 'is', 'are')} missing from ${thisHost}`
+  const actions = [keepVips(keepSysctls(fix('Add the VIP', joinCommands(commands)), settings))]
+  return reportVip('vip-not-bound', text, { about: { vips }, actions })
+}

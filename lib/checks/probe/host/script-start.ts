@@ -1,0 +1,61 @@
+/** How keepalived finds and starts a script. */
+
+import { baseName } from '#parsers/host/processes.ts'
+import type { Account, Model, Script } from '#parsers/keepalived/model.ts'
+import { changesOf } from '#parsers/keepalived/version.ts'
+import type { FileFacts } from '../files/file-facts.ts'
+import type { Outcome } from '../outcome.ts'
+
+export type DescribeFile = (path: string) => Promise<Outcome<FileFacts>>
+
+/** The folders in which keepalived looks for a program without a path, in its order. */
+export const searched = [
+  '/usr/local/sbin',
+  '/usr/local/bin',
+  '/usr/sbin',
+  '/usr/bin',
+  '/sbin',
+  '/bin',
+] as const
+
+/** The first place that has this program, or that this user cannot see. */
+export async function searchProgram(
+  program: string,
+  describeFile: DescribeFile,
+): Promise<{ readonly path: string; readonly found: Outcome<FileFacts> } | undefined> {
+  for (const path of searched.map(folder => `${folder}/${program}`)) {
+    const found = await describeFile(path)
+    if (found.ok || found.kind !== 'missing') return { path, found }
+  }
+  return undefined
+}
+
+/** The default user of scripts. If it does not exist, they run as root, or with script security not at all. */
+export const usualUser = 'keepalived_script'
+
+/** The user that a script runs as: set_script_params_array() of keepalived's notify.c. */
+export function accountOf({ account }: Script, { global }: Model): Account {
+  return account ?? global.scriptUser ?? { user: usualUser }
+}
+
+export const textLimit = 65_536
+
+/** The path under which keepalived starts a program: check_script_secure() of its notify.c. */
+export async function findStartedPath(
+  path: string,
+  version: string,
+  describe: DescribeFile,
+): Promise<string> {
+  const found = await describe(path)
+  if (!found.ok || changesOf(version).has('keepsProgramName')) return path
+  const { target, direct = path, inode } = found.value
+  if (target === undefined) return direct
+  // The name survives if the folder of the target has it too, as with pkill and pgrep.
+  const beside: string = target.replace(/[^/]*$/, () => baseName(path))
+  const twin = await describe(beside)
+  return twin.ok && twin.value.inode === inode ? beside : target
+}
+
+export function lacksInterpreter({ firstLine = '' }: FileFacts): boolean {
+  return /^(?!#!)[\t\n -~]/.test(firstLine) || firstLine.startsWith('\xef\xbb\xbf')
+}
