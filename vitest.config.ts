@@ -42,6 +42,29 @@ const isolated: string[] = files.filter(path => contains(path, stateful))
 /** These files may replace a module or one of its exports, so Vitest must load all modules for them. */
 const mocking: string[] = isolated.filter(path => contains(path, /\bvi\.(?:mock|doMock|spyOn)\b/))
 
+/** `npm test` only runs a sample of the cases in these files, so the system tier runs them with all cases. */
+const sampled: string[] = files.filter(path => contains(path, /\b(?:takeSample|isSampling|testRecordings)\b/))
+
+/** These files need seconds of CPU time, or wait long for real servers. `npm test` leaves them to the system tier. */
+const long: string[] = [
+  'cluster/commands/init/services',
+  'cluster/commands/serve/nagios',
+  'cluster/description/ask-directors',
+  'cluster/pager/incidents',
+  'cluster/pager/news',
+  'cluster/predict/reload/predict',
+  'cluster/shared',
+  'cluster/slow-servers',
+  'cluster/websites',
+  'integration/binary/build',
+  'integration/traffic-replay/alarms',
+  'lab/fixes/chosen',
+  'lab/runner/follow',
+  'security/fuzz/fuzz',
+].map(name => `test/${name}.test.ts`)
+
+const omitted: string[] = process.env.TEST_SAMPLE === '1' ? [...notPlain, ...long] : notPlain
+
 /** Node.js imports these files itself, and runs them faster than Vitest does. But `vi.mock` cannot replace them then. */
 const product = new RegExp(`^${RegExp.escape(import.meta.dirname)}/(?:lib|plugins)/`)
 
@@ -50,6 +73,9 @@ const helpers = new RegExp(`^${RegExp.escape(import.meta.dirname)}/(?:scripts|te
 
 /** `vitest run FOLDER` only runs the tests of `npm test`, because the others need root and can take hours. */
 const isTierNamed: boolean = process.argv.some(word => /^--project|\.(?:system|lab|slow)\b/.test(word))
+
+/** Many files with a process of their own wait for sockets. They run after the others, with more workers. */
+const mostlyWaiting = { maxWorkers: 5, sequence: { groupOrder: 1 } }
 
 export default defineConfig({
   test: {
@@ -74,7 +100,8 @@ export default defineConfig({
           name: 'plain',
           setupFiles: noResolver,
           include: isolated,
-          exclude: [...notPlain, ...mocking],
+          exclude: [...omitted, ...mocking],
+          ...mostlyWaiting,
           server: { deps: { external: [product, helpers] } },
         },
       },
@@ -84,7 +111,8 @@ export default defineConfig({
           name: 'plain-mocking',
           setupFiles: noResolver,
           include: mocking,
-          exclude: notPlain,
+          exclude: omitted,
+          ...mostlyWaiting,
         },
       },
       {
@@ -93,11 +121,20 @@ export default defineConfig({
           name: 'plain-shared',
           setupFiles: noResolver,
           include: ['test/**/*.test.ts'],
-          exclude: [...notPlain, ...isolated],
+          exclude: [...omitted, ...isolated],
           isolate: false,
           server: { deps: { external: [product, helpers] } },
           // The collection of garbage takes less time with more room for young objects.
           execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64', '--no-parallel-scavenge'],
+        },
+      },
+      {
+        extends: true as const,
+        test: {
+          name: 'system-sweeps',
+          setupFiles: noResolver,
+          include: [...sampled, ...long],
+          server: { deps: { external: [product, helpers] } },
         },
       },
       {

@@ -15,6 +15,8 @@ if (missing !== undefined) {
 if (tier === 'plain') tryOffline()
 else stayOffline()
 run(process.execPath, 'scripts/build.ts', '--quiet')
+// The system tier runs all cases of the sweeps: see test/support/sweep.ts.
+process.env.TEST_SAMPLE = tier === 'plain' && words.length === 0 ? '1' : '0'
 run('vitest', 'run', `--project=${tier}*`, ...words)
 
 function run(...[command = '', ...argv]: readonly string[]): void {

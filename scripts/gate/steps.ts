@@ -79,7 +79,8 @@ export const stages: readonly (readonly Step[])[] = [
   [
     {
       name: 'system',
-      about: 'hosts and daemons, the short night, and a short path through the guide and the packages',
+      about:
+        'the sweeps, hosts and daemons, the short night, and a short path through the guide and the packages',
       script: 'npm run test:system',
       needs: ['prepare', 'build'],
     },

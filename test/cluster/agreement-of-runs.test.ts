@@ -13,6 +13,7 @@ import { defaultsOf } from '../../lib/plugin/options/parse.ts'
 import { startDeadline } from '../../lib/plugin/run/clock.ts'
 import { openLook } from '../lab/runner/look-files.ts'
 import { makeTimedStore } from '../support/probes.ts'
+import { simulateClock } from '../support/simulated-clock.ts'
 import { bySweep } from '../support/sweep.ts'
 import { listAllWords } from './agreement/decisions.ts'
 import { listMismatches } from './agreement/mismatches.ts'
@@ -27,6 +28,8 @@ import {
   tracking,
 } from './lvs-failover/cluster.ts'
 import { reportOf } from './support.ts'
+
+simulateClock()
 
 // Whole runs, whose agents answer without a packet. TEST_SEED=N tries other clusters.
 

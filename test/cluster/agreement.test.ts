@@ -7,7 +7,7 @@ import { writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
 import { openLook } from '../lab/runner/look-files.ts'
 import { listRecorded, recorded } from '../lab/runner/recorded.ts'
 import { readWallScene } from '../lab/wall/wall.ts'
-import { bySweep } from '../support/sweep.ts'
+import { bySweep, takeSample } from '../support/sweep.ts'
 import { listAllDecisions, listAllWords, listWeaknesses } from './agreement/decisions.ts'
 import { isHurting, listMismatches, readProxyTile } from './agreement/mismatches.ts'
 import { Views } from './agreement/views.ts'
@@ -155,17 +155,20 @@ const deep = new Set([
 const played = bySweep(choose(scenes, 24, 1), scenes)
 
 // One test for all properties, so that the views of only one scene use memory.
-test.each(played.map(each => [each.name, each] as const))('all views agree: %s', async (_, scene) => {
-  const { truth, take } = scene
-  const views = new Views(await take())
-  await expectNoFalseSafety(views, truth)
-  expect.soft(listMismatches(views), 'views that differ').toEqual([])
-  await expectNoSentenceIsRead(views, deep.has(scene))
-  // A recording is a saved look already.
-  if (truth === undefined) return
-  const saved = new Views(openLook(writeSavedLook({ look: views.look })))
-  expect.soft(await listAllWords(saved), 'the saved look').toEqual(await listAllWords(views))
-})
+test.each(takeSample(played, 6).map(each => [each.name, each] as const))(
+  'all views agree: %s',
+  async (_, scene) => {
+    const { truth, take } = scene
+    const views = new Views(await take())
+    await expectNoFalseSafety(views, truth)
+    expect.soft(listMismatches(views), 'views that differ').toEqual([])
+    await expectNoSentenceIsRead(views, deep.has(scene))
+    // A recording is a saved look already.
+    if (truth === undefined) return
+    const saved = new Views(openLook(writeSavedLook({ look: views.look })))
+    expect.soft(await listAllWords(saved), 'the saved look').toEqual(await listAllWords(views))
+  },
+)
 
 describe('the properties do not hold merely because nothing is safe', () => {
   const listSafe = async (outline: Outline) => {

@@ -6,7 +6,7 @@ import { renderStatus } from '../../lib/cluster/commands/status/output/text.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { openLook } from '../lab/runner/look-files.ts'
 import { readLook } from '../lab/runner/recorded.ts'
-import { bySweep } from '../support/sweep.ts'
+import { bySweep, isSampling, takeSample } from '../support/sweep.ts'
 import { withModel } from './diagnose.ts'
 import { loadRecordings, type Recording } from './laws/support/recordings.ts'
 import { ask } from './pager/support.ts'
@@ -41,9 +41,10 @@ function print(name: string, look: Snapshot): Scene {
 describe('each recording', () => {
   let scenes: Scene[] = []
   beforeAll(() => {
-    scenes = recordings
-      .filter((_, at) => at % bySweep(16, 1) === 0)
-      .map(({ name, text }) => print(name, openLook(text)))
+    scenes = takeSample(
+      recordings.filter((_, at) => at % bySweep(16, 1) === 0),
+      5,
+    ).map(({ name, text }) => print(name, openLook(text)))
   }, 1_200_000)
 
   const isOk = ([first = '']: readonly string[]): boolean => /^(?:\S+ is )?OK\b/.test(first)
@@ -56,7 +57,7 @@ describe('each recording', () => {
     const hasStep = (mail: readonly string[]): boolean =>
       /(?:^|\. )(?:fix it|look next|look first)\b.*: /im.test(mail.slice(0, 3).join('\n'))
 
-    expect(mails.length).toBeGreaterThan(bySweep(20, 450))
+    expect(mails.length).toBeGreaterThan(isSampling ? 2 : bySweep(20, 450))
     expect(mails.filter(({ length }) => length > 6)).toEqual([])
     expect(mails.filter(mail => !hasStep(mail))).toEqual([])
     expect(mails.filter(mail => !mail.at(-1)?.startsWith('for the next check: '))).toEqual([])
@@ -73,7 +74,7 @@ describe('each recording', () => {
     const undoing: string[] = answers.filter(each =>
       /^(?:fix it|look first).*: (?:Undo th|Re\w+ this rule)/m.test(each),
     )
-    expect(undoing.length).toBeGreaterThan(5)
+    expect(undoing.length).toBeGreaterThan(isSampling ? 0 : 5)
     expect(undoing.filter(each => !/\bchanged (?:at|between)/.test(each))).toEqual([])
   })
 
@@ -97,7 +98,7 @@ describe('each recording', () => {
     const answers = scenes.flatMap(({ top, mails }) => [top, ...mails]).filter(isOk)
     const starts: string[] = answers.map(([first = '']) => first.split(/\. | \(/)[0] ?? '')
 
-    expect(answers.length).toBeGreaterThan(100)
+    expect(answers.length).toBeGreaterThan(isSampling ? 15 : 100)
     expect(starts.filter(each => /%|\b(?:fail(?:s|ed)?|errors|wait|slow|loss)\b/.test(each))).toEqual([])
     expect(answers.flat().filter(each => /^ *changed\b|earlier incident/.test(each))).toEqual([])
   })

@@ -3,9 +3,10 @@ import { describe, expect, test } from 'vitest'
 import { version } from '../../lib/checks/version.ts'
 import { textsOf } from '../../lib/plugin/options/parse.ts'
 import { compareVersions, linesOf, readSurface, releases } from './fixtures.ts'
-import { renderSurface, tables } from './surface.ts'
+import { tables } from './surface.ts'
 
-const today = linesOf(await renderSurface())
+// `npm run check` verifies that this file is current.
+const today = linesOf(readFileSync(new URL('../../docs/dev/public-surface.txt', import.meta.url), 'utf8'))
 
 describe.each(releases)('what users wrote for %s', release => {
   const released = readSurface(release)

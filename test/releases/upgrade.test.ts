@@ -8,6 +8,7 @@ import { renderFiles } from '../../lib/cluster/commands/objects/write/render.ts'
 import { makePlan } from '../../lib/cluster/site/plan/make-plan.ts'
 import { runBinary } from '../support/binary.ts'
 import { checks, pair, siteOf as parseSite, planOf, sourceOf } from '../support/plan.ts'
+import { takeSample } from '../support/sweep.ts'
 import { makeFolder } from '../support/temporary.ts'
 import { clusters, compareVersions, fixtures, readFiles, releases, siteOf } from './fixtures.ts'
 import { generate } from './generate.ts'
@@ -32,7 +33,7 @@ function prepare(format: Format, release?: string) {
   return { ...top, folder, upgrade }
 }
 
-describe.each(releases)('the files of %s', release => {
+describe.each(takeSample(releases, 6))('the files of %s', release => {
   test.each(listFormats(release))('%s: they can be replaced, and every name stays', async format => {
     using old = prepare(format, release)
     const kept = new Set<string>()

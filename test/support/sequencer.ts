@@ -39,9 +39,15 @@ const longest: readonly string[] = [
     'oracle/rulesets/rulesets',
   ].map(name => `/test/${name}.system.test.ts`),
   // These files of `npm test` are small, so Vitest would start them last.
-  ...['cluster/laws/laws', 'releases/surface', 'cluster/balancers/traffic/judge', 'cluster/one-model'].map(
-    name => `/test/${name}.test.ts`,
-  ),
+  ...[
+    'cluster/laws/laws',
+    'cluster/balancers/traffic/judge',
+    'cluster/one-model',
+    'checks/probe/host/health-check',
+    'checks/probe/net/hang-up',
+    'cluster/commands/objects/wording',
+    'integration/binary/each-check',
+  ].map(name => `/test/${name}.test.ts`),
 ]
 
 /**

@@ -1,7 +1,16 @@
 import { expect } from 'vitest'
 
+/** True in `npm test` without further words. The system tier runs each test file that uses this, or `takeSample`, with all its cases. */
+export const isSampling: boolean = process.env.TEST_SAMPLE === '1'
+
+/** Returns one of every `step` cases in `npm test`, and at least one. TEST_SEED chooses them. Other runs get all cases. */
+export function takeSample<Case>(cases: readonly Case[], step: number): Case[] {
+  const offset: number = Number(process.env.TEST_SEED ?? 1) % Math.min(step, cases.length)
+  return cases.filter((_, at) => !isSampling || at % step === offset)
+}
+
 /**
- * Chooses between the short path of `npm test` and the whole sweep. A file of another tier, such as NAME.slow.test.ts,
+ * Chooses between the short sweep of the gate and the whole sweep. A file of another tier, such as NAME.slow.test.ts,
  * runs the whole sweep by importing NAME.test.ts.
  */
 export function bySweep<Value>(short: Value, whole: Value): Value {

@@ -16,7 +16,10 @@ import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { within } from '../../support/deadline.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
+import { simulateClock } from '../../support/simulated-clock.ts'
 import { follower, leader, makePool } from './trees.ts'
+
+simulateClock()
 
 const missing = failure('missing', 'it does not exist')
 

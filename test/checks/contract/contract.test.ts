@@ -19,6 +19,10 @@ import {
 } from '../../support/contract.ts'
 import { type Output, parseOutput } from '../../support/output.ts'
 import { deafProbes, probesThat, probesThatAnswer } from '../../support/probes.ts'
+import { simulateClock } from '../../support/simulated-clock.ts'
+import { takeSample } from '../../support/sweep.ts'
+
+simulateClock()
 
 // Every check in the registry must keep these promises. New checks are tested automatically.
 
@@ -198,7 +202,7 @@ describe.each(variants)('$title', ({ check, mode, table, choice }) => {
   })
 })
 
-describe.each(examples)('$title', example => {
+describe.each(takeSample(examples, 6))('$title', example => {
   const { check, mode, choice } = example.variant
 
   test('is a valid call', () => {
@@ -302,7 +306,7 @@ describe('ends at its timeout, although no probe answers', () => {
 })
 
 describe('stops at once if the signal was aborted before the start', () => {
-  test.concurrent.each(examples)('$title', async ({ variant, argv }) => {
+  test.concurrent.each(takeSample(examples, 6))('$title', async ({ variant, argv }) => {
     const { check } = variant
     const controller = new AbortController()
     controller.abort()

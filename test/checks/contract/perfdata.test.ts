@@ -12,6 +12,7 @@ import { parseOutput } from '../../support/output.ts'
 import { parsePerfdata } from '../../support/perfdata.ts'
 import { deafProbes, probesThatAnswer } from '../../support/probes.ts'
 import { runScenario, savedFacts } from '../../support/scenario.ts'
+import { takeSample } from '../../support/sweep.ts'
 import { behaviours, findRefusingPort, startTcp } from '../../support/tcp-server.ts'
 import { makeFolder } from '../../support/temporary.ts'
 import { server, tableOf } from '../ipvs-drift/load.ts'
@@ -37,12 +38,15 @@ test('each mode lists its labels, unless it passes on the output of another chec
   expect(without.map(({ title }) => title)).toEqual(['check_lvs_cluster --relay'])
 })
 
-test.each(examples)('$title: the same labels after each failure, and without a result', async example => {
-  const line = [example.variant.check.name, ...example.argv].join(' ')
-  const { labels } = await measure(line, deafProbes, AbortSignal.abort())
-  for (const kind of failureKinds)
-    expect((await measure(line, probesThatAnswer(failure(kind, 'it fails')))).labels, kind).toEqual(labels)
-})
+test.each(takeSample(examples, 6))(
+  '$title: the same labels after each failure, and without a result',
+  async example => {
+    const line = [example.variant.check.name, ...example.argv].join(' ')
+    const { labels } = await measure(line, deafProbes, AbortSignal.abort())
+    for (const kind of failureKinds)
+      expect((await measure(line, probesThatAnswer(failure(kind, 'it fails')))).labels, kind).toEqual(labels)
+  },
+)
 
 /** Never change these lists: a new label goes to the end. Those after `+` are newer than 0.13.0. */
 describe('the labels keep their released order', () => {

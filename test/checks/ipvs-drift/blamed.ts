@@ -1,4 +1,3 @@
-import { setTimeout } from 'node:timers/promises'
 import type { TcpRequest } from '../../../lib/checks/probe/net/tcp.ts'
 import { failure } from '../../../lib/checks/probe/outcome.ts'
 import type { Host } from '../../support/drift.ts'
@@ -140,7 +139,7 @@ export const blamed: Scenarios = {
       let requests = 0
       const late = failure('timeout', 'no answer', undefined, connection)
       // Only the second request has the time limit of keepalived.
-      return () => (++requests === 2 ? late : setTimeout(1_100, page(200)))
+      return () => (++requests === 2 ? late : new Promise(resolve => setTimeout(resolve, 1_100, page(200))))
     })(),
     'waits only 1 s',
   ),

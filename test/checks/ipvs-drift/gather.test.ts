@@ -4,7 +4,10 @@ import { check } from '../../../lib/checks/ipvs-drift/check.ts'
 import { failure } from '../../../lib/checks/probe/outcome.ts'
 import { gatherOn, type Host, makeHost } from '../../support/drift.ts'
 import { judge } from '../../support/scenario.ts'
+import { simulateClock } from '../../support/simulated-clock.ts'
 import { problemsOf } from '../../support/verdict.ts'
+
+simulateClock()
 
 const config = `
 virtual_server 192.0.2.10 80 {

@@ -7,6 +7,7 @@ import { sourcesOf } from '../../support/config-sources.ts'
 import { makeHost } from '../../support/drift.ts'
 import { parseOutput } from '../../support/output.ts'
 import { judge, testScenarios } from '../../support/scenario.ts'
+import { simulateClock } from '../../support/simulated-clock.ts'
 import { problemsOf } from '../../support/verdict.ts'
 import { alike } from './alike.ts'
 import { blamed } from './blamed.ts'
@@ -40,6 +41,8 @@ import {
 import { sorryServers } from './sorry-servers.ts'
 import { standbys } from './standbys.ts'
 import { withoutKeepalived } from './without-keepalived.ts'
+
+simulateClock()
 
 const server = (host: string) => `  -> C00002${host}:0050      Route   1      2          3\n`
 const proc = (...hosts: string[]) => `${titles}TCP  C000020A:0050 rr\n${hosts.map(server).join('')}`

@@ -6,6 +6,9 @@ import type { LocalFacts } from '../../../lib/checks/lvs-director/facts.ts'
 import { commonOptions } from '../../../lib/plugin/options/common.ts'
 import { parseOptions } from '../../../lib/plugin/options/parse.ts'
 import { type Host, makeHost } from '../../support/drift.ts'
+import { simulateClock } from '../../support/simulated-clock.ts'
+
+simulateClock()
 
 const config = `
 global_defs {

@@ -9,6 +9,9 @@ import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { within } from '../../support/deadline.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
+import { simulateClock } from '../../support/simulated-clock.ts'
+
+simulateClock()
 
 const title = 'Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT\n'
 const eth0 = 'eth0\t000200C0\t00000000\t0001\t0\t0\t0\t00FFFFFF\t0\t0\t0\n'

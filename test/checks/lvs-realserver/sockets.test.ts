@@ -4,6 +4,9 @@ import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { within } from '../../support/deadline.ts'
 import { deafProbes } from '../../support/probes.ts'
+import { simulateClock } from '../../support/simulated-clock.ts'
+
+simulateClock()
 
 const target = {
   method: 'DR',

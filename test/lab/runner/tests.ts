@@ -1,8 +1,10 @@
 /** Turns scenarios into tests. */
+
 import { posix } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, describe, expect, test } from 'vitest'
 import { need } from '../../support/need.ts'
+import { isSampling, takeSample } from '../../support/sweep.ts'
 import { replay } from './answers.ts'
 import type { Listed } from './catalog.ts'
 import { listProblems } from './judge/judge.ts'
@@ -14,12 +16,13 @@ import { renderFolder } from './transcript.ts'
 
 /** Judges the recordings with today's code. It asks no host. */
 export function testRecordings(all: readonly Listed[]): void {
-  describe.each([...Map.groupBy(all, ({ name }) => posix.dirname(name))])('%s', (folder, scenarios) => {
+  const folders = [...Map.groupBy(all, ({ name }) => posix.dirname(name))]
+  describe.each(takeSample(folders, 4))('%s', (folder, scenarios) => {
     test('each scenario has one name, and a recording: npm run lab -- --record NAME', () => {
       expect(listRecordings(folder).toSorted()).toEqual(scenarios.map(({ name }) => name).toSorted())
     })
 
-    test.each(scenarios.map(each => [posix.basename(each.name), each] as const))(
+    test.each(takeSample(scenarios, 4).map(each => [posix.basename(each.name), each] as const))(
       '%s',
       async (_, scenario) => {
         const problems: string[] = await listProblems(scenario, await replay(readRecording(scenario.name)))
@@ -27,7 +30,8 @@ export function testRecordings(all: readonly Listed[]): void {
       },
     )
 
-    if (scenarios[0]?.topology.questions === undefined) return
+    // output.txt needs all scenarios of its folder.
+    if (isSampling || scenarios[0]?.topology.questions === undefined) return
     test('output.txt has the sentences of today: read their change, and accept it with vitest -u', async () => {
       const file: string = fileURLToPath(new URL(`${folder}/output.txt`, scenarioRoot))
       await expect(await renderFolder(scenarios)).toMatchFileSnapshot(file)

@@ -42,6 +42,7 @@ import { makeManualDeadline } from '../../support/deadline.ts'
 import { checks } from '../../support/plan.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
 import { askKey } from '../../support/restricted-key.ts'
+import { takeSample } from '../../support/sweep.ts'
 import { makeFolder } from '../../support/temporary.ts'
 import { listReleasesSince, readFiles } from '../fixtures.ts'
 import { listNames } from '../object-names.ts'
@@ -146,7 +147,7 @@ describe.each(releasesWith('pager.json'))('the memory of the pager of %s', relea
     ]))
 })
 
-describe.each(releasesWith('store'))('a monitoring host of %s', release => {
+describe.each(takeSample(releasesWith('store'), 4))('a monitoring host of %s', release => {
   test.each(['nagios', 'icinga2'] as const)(
     'generates its files for %s and ssh again from the stored descriptions, and every name stays',
     async format => {
@@ -184,7 +185,7 @@ describe.each(releasesWith('store'))('a monitoring host of %s', release => {
   })
 })
 
-describe.each(releasesWith('looks'))('%s', release => {
+describe.each(takeSample(releasesWith('looks'), 4))('%s', release => {
   test.each(Object.entries(stages))(
     'its saved look of the stage %s gives the same answer',
     async (stage, ports) => {

@@ -5,6 +5,9 @@ import type { Probes } from '../../../../lib/checks/probe/probes.ts'
 import { raceDeadline } from '../../../../lib/plugin/run/deadline.ts'
 import { within } from '../../../support/deadline.ts'
 import { probesThatAnswer } from '../../../support/probes.ts'
+import { simulateClock } from '../../../support/simulated-clock.ts'
+
+simulateClock()
 
 const readFile: Probes['readFile'] = async () => success(Buffer.from('http 80/tcp\n'))
 const read = (text: string, probes: Partial<Probes> = {}, path = 'rules') =>

@@ -1,6 +1,7 @@
 /** Runs laws over the recordings, and reports their violations. */
 
 import { openLook } from '../../../lab/runner/look-files.ts'
+import { takeSample } from '../../../support/sweep.ts'
 import { Dice } from './dice.ts'
 import { Output } from './output.ts'
 import { loadRecordings, type Recording } from './recordings.ts'
@@ -53,7 +54,9 @@ export async function tryLaws(
   const recordings: Recording[] = loadRecordings()
   const selected: Recording[] = recordings.filter(({ name }) => name.startsWith(prefix))
   const results: Result[] = []
-  for (const { name, text } of isSample ? takeSample(selected, laws, seed) : selected) {
+  for (const { name, text } of isSample
+    ? takeSample([...chooseRecordings(selected, laws, seed)], 4)
+    : selected) {
     const output = new Output(openLook(text))
     for (const law of laws) {
       // A recording gets the same changes, whatever else is selected.
@@ -65,7 +68,11 @@ export async function tryLaws(
   return results
 }
 
-function takeSample(recordings: readonly Recording[], laws: readonly Law[], seed: number): Set<Recording> {
+function chooseRecordings(
+  recordings: readonly Recording[],
+  laws: readonly Law[],
+  seed: number,
+): Set<Recording> {
   const mixed: Recording[] = new Dice(`${seed}`).shuffle(recordings)
   const findSome = (need: string): Recording[] =>
     mixed
