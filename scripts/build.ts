@@ -7,6 +7,7 @@ import { promisify } from 'node:util'
 import { Turns } from '../lib/checks/probe/turns.ts'
 import { packPages, pagesAsset, readPages } from '../lib/cluster/commands/explain/pages.ts'
 import { registry } from '../lib/cluster/registry.ts'
+import { alignCaches, padCache } from './build/align-caches.ts'
 import {
   bundleAgent,
   bundleCheck,
@@ -167,7 +168,8 @@ async function pack(
   for (const [name, text] of parts.scripts) addAsset(`script:${name}`, text)
   addAsset(pagesAsset, packPages(readPages()))
   // A code cache works only on the kind of processor that made it. On others the binary starts a little slower.
-  if (options.arch === process.arch) Object.assign(assets, await makeCaches(names, parts, work))
+  const caches = new Map(options.arch === process.arch ? await makeCaches(names, parts, work) : [])
+  for (const [key, cache] of caches) addAsset(key, cache)
   const home = seedPkgHome(node, options.arch)
   try {
     for (const name of options.separate ? [program, ...names] : [program]) {
@@ -182,6 +184,9 @@ async function pack(
       await run(process.execPath, [script('pack.ts'), JSON.stringify(order)], {
         env: { ...cleanEnv(), HOME: home },
       })
+      const executable = readFileSync(order.output)
+      alignCaches(executable, [...caches.values()])
+      writeFileSync(order.output, executable)
       // Linux caches the file of pkg in huge pages, so each check would seem 28 MB larger than an installed one.
       copyFileSync(order.output, join(work, name))
       rmSync(order.output)
@@ -191,12 +196,12 @@ async function pack(
   }
 }
 
-/** Makes a code cache for each kind of call. Returns the files by the names of their assets. */
+/** Makes a code cache for each kind of call. Returns the names and the contents of their assets. */
 async function makeCaches(
   names: readonly string[],
   { ranges }: Parts,
   work: string,
-): Promise<Record<string, string>> {
+): Promise<(readonly [string, Buffer])[]> {
   // The calls mostly wait.
   const turns = new Turns(3)
   const made = [...listCaches([...new Set(names.map(findScript))])].map(async ([key, calls]) => {
@@ -207,9 +212,9 @@ async function makeCaches(
     // With the lowest priority on a busy machine, a call can take minutes. The checks catch SIGTERM.
     const options = { env: cleanEnv(), timeout: 1_800_000, killSignal: 'SIGKILL' } as const
     await turns.run(() => run(process.execPath, words, options))
-    return [`cache:${key}`, cache] as const
+    return [`cache:${key}`, padCache(readFileSync(cache))] as const
   })
-  return Object.fromEntries(await Promise.all(made))
+  return Promise.all(made)
 }
 
 /** The machine's settings for Node must not affect the binary. */

@@ -99,6 +99,8 @@ const forOutsideChecks: Readonly<Record<string, Substitute>> = {
   'lib/checks/runtime/door/result.ts': 'gap',
   'lib/checks/parsers/keepalived/read.ts': 'config-reader',
   'lib/checks/probe/files/config-files.ts': 'config-reader',
+  'lib/checks/probe/host/ipvs-rules.ts': 'config-reader',
+  'lib/checks/runtime/config-notes.ts': 'config-reader',
 }
 
 /** One check alone starts faster, because V8 prepares each function of a script. */

@@ -65,11 +65,13 @@ function runScript(name: string): unknown {
   const paths: string[] = process.argv.map(word => `cache:${name} ${word === '-h' ? '--help' : word}`)
   if (name === 'agent' && getBuiltinModule('node:fs').existsSync('/proc/net/ip_vs'))
     paths.push('cache:agent with IPVS')
-  const cache: string | undefined = [...paths, `cache:${name}`].find(key => keys.includes(key))
+  const key: string | undefined = [...paths, `cache:${name}`].find(each => keys.includes(each))
+  const cache: Buffer | undefined = key === undefined ? undefined : asset(key)
   // V8 silently ignores a cache that does not match the processor or the flags.
   const script = new Script(asset(`script:${name}`).toString('latin1'), {
     filename: 'lvs-checks.js',
-    ...(cache !== undefined && { cachedData: asset(cache) }),
+    // The first byte says where the cache begins: see align-caches.ts.
+    cachedData: cache?.subarray(cache[0]),
   })
   const flags: string | undefined = chooseFlags(name)
   if (flags !== undefined) {

@@ -18,7 +18,7 @@ const asset = key => Buffer.from(getRawAsset(key))
 const cache = 'cache:lvs-checks status'
 const run = key => new (require('node:vm').Script)(asset(key).toString('latin1'), {
   filename: 'lvs-checks.js',
-  cachedData: key === 'script:lvs-checks' && keys.includes(cache) ? asset(cache) : undefined,
+  cachedData: key === 'script:lvs-checks' && keys.includes(cache) ? asset(cache).subarray(asset(cache)[0]) : undefined,
 }).runInThisContext()(load)
 const load = name => keys.includes('script:' + name) ? loaded.getOrInsertComputed('script:' + name, run) : require(name)
 load('lvs-checks')`
