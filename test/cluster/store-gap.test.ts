@@ -8,7 +8,7 @@ import { state } from '../../lib/plugin/result/finding.ts'
 import { type Gap, storeGap } from '../../lib/plugin/result/gap.ts'
 import { healthy } from './support.ts'
 
-const gap: Gap = { subject: storeGap, reason: 'the file system is read-only', actions: [] }
+const gap: Gap = { ...storeGap, reason: 'the file system is read-only', actions: [] }
 
 test('a single check only shows it with -v', () => {
   const render = (verbosity: number): string =>
@@ -18,16 +18,18 @@ test('a single check only shows it with -v', () => {
 })
 
 test('the cluster shows it, but does not doubt the failover', () => {
-  const withGap = (subject: string) =>
+  const withGap = (topic: Partial<Gap>) =>
     makeCluster({
       ...healthy,
       reports: healthy.reports.map(each =>
-        each.check === 'check_lvs_director' ? { ...each, unchecked: [{ ...gap, subject }] } : each,
+        each.check === 'check_lvs_director' ? { ...each, unchecked: [{ ...gap, ...topic }] } : each,
       ),
     })
-  const listReasons = (subject: string): string[] =>
-    (judgeFailover(withGap(subject)).unchecked ?? []).map(({ reason }) => reason)
+  const listReasons = (topic: Partial<Gap>): string[] =>
+    (judgeFailover(withGap(topic)).unchecked ?? []).map(({ reason }) => reason)
   expect(describeUnchecked(withGap(storeGap)).join()).toContain(gap.reason)
   expect(listReasons(storeGap)).not.toContain(gap.reason)
-  expect(listReasons('the routes')).toContain(gap.reason)
+  expect(listReasons({ kind: undefined }), 'from an older agent').not.toContain(gap.reason)
+  expect(listReasons({ subject: 'other words' })).not.toContain(gap.reason)
+  expect(listReasons({ kind: 'other', subject: 'the routes' })).toContain(gap.reason)
 })

@@ -49,6 +49,7 @@ export {
   makeReporter,
   worstImpact,
 } from '../core/finding.ts'
+export { firewallKind } from '../core/firewall-gap.ts'
 export { groupAlike, type NonEmpty } from '../core/group-alike.ts'
 export { findOutputLimit, limits, outputLimits } from '../core/limits.ts'
 export { orderBy, sumOf, unique, uniqueBy } from '../core/lists.ts'

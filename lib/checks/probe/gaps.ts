@@ -1,20 +1,24 @@
+import type { Gap } from '@lvs/plugin'
 import { fix } from '#core/action.ts'
 import { type Failure, failure } from './outcome.ts'
 import type { Probes } from './probes.ts'
+
+/** What was not checked. Only gaps that code treats differently need a kind. */
+type Topic = string | Pick<Gap, 'kind' | 'subject'>
 
 export type Noting = Pick<Probes, 'noteGap'>
 
 /**
  * Notes that a reader has not read or understood its source. The result of the check shows that, even if the caller
  * continues without this source (ADR 0019).
- * @param subject what was not checked: `traffic control`
  */
-export function noteGap(subject: string, problem: Failure, probes: Noting): Failure {
-  probes.noteGap?.({ subject, reason: problem.text, actions: problem.hint ?? [] })
+export function noteGap(topic: Topic, problem: Failure, probes: Noting): Failure {
+  const { kind, subject } = typeof topic === 'string' ? { kind: undefined, subject: topic } : topic
+  probes.noteGap?.({ ...(kind && { kind }), subject, reason: problem.text, actions: problem.hint ?? [] })
   return problem
 }
 
 /** The same for something that the check must watch for a few seconds. */
-export function noteHaste(subject: string, probes: Noting): void {
-  noteGap(subject, failure('timeout', 'no time was left for a second look', [fix('Use a larger -t')]), probes)
+export function noteHaste(topic: Topic, probes: Noting): void {
+  noteGap(topic, failure('timeout', 'no time was left for a second look', [fix('Use a larger -t')]), probes)
 }

@@ -57,7 +57,7 @@ export async function answerAll(options: ClusterOptions, caller: Context): Promi
 
 /** The agent also saves files outside of its checks, but only the report of a check can carry a gap. */
 function addStoreGap(snapshot: Snapshot, gaps: readonly Gap[]): Snapshot {
-  const isOfStore = ({ subject }: Gap): boolean => subject === storeGap
+  const isOfStore = ({ kind }: Gap): boolean => kind === storeGap.kind
   const gap: Gap | undefined = gaps.find(isOfStore)
   const [first, ...others] = snapshot.reports
   if (!gap || !first || snapshot.reports.some(each => each.unchecked?.some(isOfStore))) return snapshot

@@ -1,4 +1,11 @@
-import { type About, type Action, type FindingOf, parseEndpoint, unique } from '@lvs/checks/core'
+import {
+  type About,
+  type Action,
+  type FindingOf,
+  firewallKind,
+  parseEndpoint,
+  unique,
+} from '@lvs/checks/core'
 import { notAsked, syncDaemonGap } from '@lvs/checks/facts'
 import { shareRules } from '@lvs/checks/rules'
 import { type Gap, metricsOf, statementsOf, worstFirst } from '@lvs/plugin'
@@ -46,12 +53,13 @@ export function toOwnReport(host: string, finding: Finding, time?: number): Repo
 }
 
 /** The site file decides whether the agents read the packet filter. */
-function isOfCluster({ subject, reason }: Gap): boolean {
-  return subject !== syncDaemonGap && !(subject === 'the packet filter' && reason === notAsked.text)
+function isOfCluster({ kind, subject, reason }: Gap): boolean {
+  return subject !== syncDaemonGap && !(kind === firewallKind && reason === notAsked.text)
 }
 
-function shortenGap({ subject, reason, actions }: Gap): Gap {
-  return { subject: shorten(subject, 200), reason: shorten(reason, 300), actions: actions.slice(0, 1) }
+/** Each gap gets a kind, because a gap without one comes from an older agent. */
+function shortenGap({ kind = 'other', subject, reason, actions }: Gap): Gap {
+  return { kind, subject: shorten(subject, 200), reason: shorten(reason, 300), actions: actions.slice(0, 1) }
 }
 
 /** The reason why nothing was checked. */

@@ -23,7 +23,7 @@ export async function watchStore(
   const look: Snapshot = await takeLook({
     ...probes,
     store: { ...probes.store, write },
-    noteGap: gap => (gap.subject === storeGap ? gaps.push(gap) : probes.noteGap?.(gap)),
+    noteGap: gap => (gap.kind === storeGap.kind ? gaps.push(gap) : probes.noteGap?.(gap)),
   })
   const addNote = (note: string): Snapshot => ({ ...look, notes: [...new Set(look.notes).add(note)] })
   if (refusal === undefined) return gaps[0] === undefined ? look : addNote(gaps[0].reason)

@@ -95,7 +95,7 @@ function listUnread(director: string, cluster: Cluster): Gap[] {
     }))
   // A prediction takes the settings that the table does not show from keepalived.conf, as keepalived does.
   const unchecked = cluster.gaps.filter(
-    ({ host, check, subject }) => host === director && check !== 'check_ipvs_drift' && subject !== storeGap,
+    ({ host, check, kind }) => host === director && check !== 'check_ipvs_drift' && kind !== storeGap.kind,
   )
   return groupAlike([...unknown, ...unchecked], ({ subject }) => subject).map(([first]) => ({
     subject: `${first.subject} on ${director}`,
@@ -107,7 +107,7 @@ function listUnread(director: string, cluster: Cluster): Gap[] {
 /** The gap that explains why the proxy on a director has not shown all its pools. */
 export function findProxyGap(director: string, { gaps }: Cluster): Gap | undefined {
   return gaps.find(
-    ({ host, check, subject }) =>
-      host === director && check === 'check_lvs_realserver' && subject !== storeGap,
+    ({ host, check, kind }) =>
+      host === director && check === 'check_lvs_realserver' && kind !== storeGap.kind,
   )
 }

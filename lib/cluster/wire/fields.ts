@@ -1,9 +1,9 @@
 /** The values that several answers contain. This loads zod, so the usual run of an agent only imports types from here. */
 
 import type { Manager } from '@lvs/checks/probe'
-import type { Gap } from '@lvs/plugin'
 import * as z from 'zod'
 import type { RuleId } from '#rules/findings.ts'
+import type { SentGap } from './older-gaps.ts'
 import type { SentAction } from './redirections.ts'
 
 /** For a type of a lower room that is sent as it is. If it gains a key, its schema does not compile until it has that too. */
@@ -61,11 +61,17 @@ export const actions = z
     all.map(each => (each.command === olderComparison ? { ...each, isComparison: true } : each)),
   )
 
-export const gap = z.object({
-  subject: longText,
-  reason: longText,
-  actions: actions.catch([]),
-} satisfies KeysOf<Gap>)
+export const gap = z
+  .object({
+    /** Absent from agents before 0.14.0. */
+    kind: lenient(name),
+    subject: longText,
+    /** See older-gaps.ts. */
+    title: lenient(longText),
+    reason: longText,
+    actions: actions.catch([]),
+  } satisfies KeysOf<SentGap>)
+  .overwrite(({ title, ...each }) => ({ ...each, subject: title ?? each.subject }))
 
 const word = z.string().regex(/^[^\x00-\x1f\x7f]{1,1000}$/)
 

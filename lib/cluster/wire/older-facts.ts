@@ -1,11 +1,14 @@
 /** Versions before 0.12.0 sent alarms and perfdata instead of facts. Only this file infers the facts from them. */
+
 import { parseEndpoint } from '@lvs/checks/core'
 import type { FailingTracker, Observed, RequestResult } from '@lvs/checks/facts'
 import { joinObserved } from '#core/observed.ts'
 import type { Report, SentProblem } from './answer.ts'
+import { upgradeGap } from './older-gaps.ts'
 
 export function upgradeReport(report: Report): Report {
-  return report.observed === undefined ? { ...report, observed: inferFacts(report) } : report
+  const { observed = inferFacts(report), unchecked } = report
+  return { ...report, observed, ...(unchecked && { unchecked: unchecked.map(upgradeGap) }) }
 }
 
 function inferFacts(report: Report): Observed {

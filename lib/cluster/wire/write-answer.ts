@@ -16,6 +16,7 @@ import type { ServerTraffic } from '#balancers/traffic/select.ts'
 import { clusterLimits } from '#core/limits.ts'
 import type { View } from './answer.ts'
 import type { Snapshot } from './look.ts'
+import { keepOlderSubject } from './older-gaps.ts'
 import { moveRedirections } from './redirections.ts'
 import type { Section } from './settings/schema.ts'
 
@@ -49,6 +50,7 @@ export function writeAnswer(
   const reports: Snapshot['reports'] = own.map(each => ({
     ...each,
     problems: each.problems.map(moveRedirections),
+    unchecked: each.unchecked?.map(keepOlderSubject),
   }))
   const whole = { version, problem, began, ended, reports, view }
   const plain = renderFacts(whole)

@@ -238,7 +238,7 @@ function* renderBelow(finding: Finding, depth: number, style: Style, isEvidence 
 
 /** Many healthy hosts run their checks on a read-only file system. So only -v shows a failure to save state. */
 function listMainGaps({ unchecked = [] }: Finding): Gap[] {
-  return unchecked.filter(({ subject }) => subject !== storeGap)
+  return unchecked.filter(({ kind }) => kind !== storeGap.kind)
 }
 
 function renderGaps(finding: Finding, style: Style): string[] {

@@ -3,8 +3,8 @@
 import { isDeepStrictEqual } from 'node:util'
 import { evaluate, rules } from '../../../lib/cluster/model/evaluate/rules.ts'
 import { normalize } from '../../../lib/cluster/model/normalize/normalize.ts'
-import { stateOf } from '../../../lib/cluster/predict/prediction.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
+import { compareDecisions } from './support/decisions.ts'
 import type { Dice } from './support/dice.ts'
 import type { Law, Trial } from './support/law.ts'
 import { Output } from './support/output.ts'
@@ -17,7 +17,11 @@ export const order: Law = {
     if (before.status.state !== 'OK') yield shuffleRules(before.snapshot, dice)
     // A healthy cluster has few decisions that an order could change.
     for (const [kind, shuffle] of dice.choose(Object.entries(shuffles), before.status.state === 'OK' ? 1 : 3))
-      yield compare(kind, before, new Output({ ...before.snapshot, ...shuffle(before.snapshot, dice) }))
+      yield compareDecisions(
+        `${kind} in another order`,
+        before,
+        new Output({ ...before.snapshot, ...shuffle(before.snapshot, dice) }),
+      )
   },
 }
 
@@ -56,29 +60,4 @@ function shuffleRules(snapshot: Snapshot, dice: Dice): Trial {
   const facts = normalize(snapshot)
   const isSame: boolean = isDeepStrictEqual(evaluate(facts), evaluate(facts, dice.shuffle(rules)))
   return { kind: 'rules in another order', subject: '', demands: { 'the problems stay': isSame } }
-}
-
-function compare(kind: string, before: Output, after: Output): Trial {
-  const isSame = (list: (output: Output) => string[]): boolean => list(before).join() === list(after).join()
-  return {
-    kind: `${kind} in another order`,
-    subject: [before, after].map(each => listCauses(each).join(', ')).join(' → '),
-    demands: {
-      'the states stay': isSame(({ status, clients, redundancy }) => [
-        status.state,
-        clients.state,
-        redundancy.state,
-      ]),
-      'the causes stay': isSame(listCauses),
-      'the predictions stay': isSame(({ views }) =>
-        views.failures.map(each => `${each.condition} ${stateOf(each)}`).sort(),
-      ),
-    },
-  }
-}
-
-function listCauses({ status }: Output): string[] {
-  return status.causes
-    .map(({ state, rule, hosts }) => `${state} ${rule}@${hosts.toSorted().join('+')}`)
-    .sort()
 }

@@ -10,12 +10,19 @@ import { ownEvidence } from './3-own-evidence.ts'
 import { brokenParts } from './4-broken-parts.ts'
 import { order } from './5-order.ts'
 import { worseTraffic } from './6-worse-traffic.ts'
+import { wording } from './7-wording.ts'
 import { describeViolations, type Law, type Result, tryLaws } from './support/law.ts'
 
 const { LAW, RECORDING } = process.env
-const laws: Law[] = [lostSources, independentFaults, ownEvidence, brokenParts, order, worseTraffic].filter(
-  ({ title }) => title.startsWith(LAW ?? ''),
-)
+const laws: Law[] = [
+  lostSources,
+  independentFaults,
+  ownEvidence,
+  brokenParts,
+  order,
+  worseTraffic,
+  wording,
+].filter(({ title }) => title.startsWith(LAW ?? ''))
 const isSample: boolean = bySweep(RECORDING === undefined, false)
 let results: Result[] = []
 

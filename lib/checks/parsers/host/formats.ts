@@ -1,7 +1,11 @@
+import { firewallGap } from '#core/firewall-gap.ts'
+
 /** How a whole text of the kernel or of a program looks. Parsers skip lines that they do not need, so they cannot tell. */
 export interface Format {
   /** What is not checked without this source. */
   readonly subject: string
+  /** The kind of that gap. */
+  readonly kind?: string
   /** The beginning of the text. */
   readonly title?: RegExp
   /** The beginning of each line after the title. */
@@ -23,7 +27,7 @@ export function findMismatch(text: string, { title, line, mayBeEmpty }: Format):
 
 const counters = 'the counters of lost packets'
 const clients = 'the way back to clients'
-const traffic = 'traffic control'
+const traffic = firewallGap('traffic control')
 
 /** Each pattern covers the columns that the parser needs, and no more: later versions may add others. */
 export const formats = {
@@ -75,9 +79,9 @@ export const formats = {
     mayBeEmpty: true,
   },
   ipsecKeys: { subject: 'IPsec', line: /\s*SAD count \d/ },
-  queues: { subject: traffic, title: /^(?=qdisc )/, line: /qdisc \S+ \S+ dev \S+ (?:root|parent )|\s/ },
-  classes: { subject: traffic, line: /class \S+ |\s/, mayBeEmpty: true },
-  filters: { subject: traffic, title: /^filter .*\bpref \d.*\n/, line: /.*/, mayBeEmpty: true },
+  queues: { ...traffic, title: /^(?=qdisc )/, line: /qdisc \S+ \S+ dev \S+ (?:root|parent )|\s/ },
+  classes: { ...traffic, line: /class \S+ |\s/, mayBeEmpty: true },
+  filters: { ...traffic, title: /^filter .*\bpref \d.*\n/, line: /.*/, mayBeEmpty: true },
   halfOpen: { subject: clients, line: /\d+ +\d+ +\S+:\d+ +\S+:\d/, mayBeEmpty: true, isSample: true },
   earlierClients: { subject: clients, line: /[\da-f.:]+ age \d/, mayBeEmpty: true, isSample: true },
   listeners: { subject: 'the programs of the service', line: /LISTEN +\d+ +\d+ +\S+:\d/, mayBeEmpty: true },

@@ -1,4 +1,5 @@
 import { fix } from '#core/action.ts'
+import { firewallGap } from '#core/firewall-gap.ts'
 import { noteGap } from '../gaps.ts'
 import { failure, valueIfOk } from '../outcome.ts'
 import type { Asking } from './filter-program.ts'
@@ -12,7 +13,7 @@ export async function mayAdminister(probes: Asking): Promise<boolean> {
   if (digits !== undefined) return (BigInt(`0x${digits}`) & 0x1000n) !== 0n
   if (status.ok || status.kind !== 'missing') {
     const text = '/proc/self/status does not show whether this user may read it'
-    noteGap('the packet filter', failure('malformed', text, [fix('Use --firewall')]), probes)
+    noteGap(firewallGap('the packet filter'), failure('malformed', text, [fix('Use --firewall')]), probes)
   }
   return false
 }

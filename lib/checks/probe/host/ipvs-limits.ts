@@ -52,7 +52,7 @@ export async function readIpvsLimits(
     const output = await askLimits(question, [], probes, deadline)
     if (output.ok) return parse(output.value)
     // The check asks because of --firewall, and reports this permission with the packet filter.
-    if (output.kind !== 'denied') noteGap(formats[question].subject, output, probes)
+    if (output.kind !== 'denied') noteGap(formats[question], output, probes)
     return undefined
   }
   const [idleSeconds, thresholds, daemons] = await Promise.all([

@@ -36,7 +36,7 @@ export async function readKernelFileStart(
   if (!start.ok || start.value.length < bytes) return understandFile(path, start, format, probes)
   if (format.isSample !== true)
     noteGap(
-      `some of ${format.subject}`,
+      { ...format, subject: `some of ${format.subject}` },
       failure('malformed', `${path} is longer than the limit of ${formatSize(bytes)}`),
       probes,
     )
@@ -55,7 +55,7 @@ export function understandFile(
   format: Format,
   probes: Noting,
 ): Outcome<string> {
-  if (!file.ok) return file.kind === 'missing' ? file : noteGap(format.subject, file, probes)
+  if (!file.ok) return file.kind === 'missing' ? file : noteGap(format, file, probes)
   return understand(file.value.toString('latin1'), path, `head ${quoteWord(path)}`, format, probes)
 }
 
@@ -81,11 +81,7 @@ export function understandOutput(
     ? readOutput(command, format.isSample ? keepWholeLines(answer.value) : answer.value)
     : answer
   if (output.ok) return understand(output.value, `the output of ${command}`, command, format, probes)
-  return noteGap(
-    format.subject,
-    { ...output, hint: output.hint ?? [look('Run it by hand', command)] },
-    probes,
-  )
+  return noteGap(format, { ...output, hint: output.hint ?? [look('Run it by hand', command)] }, probes)
 }
 
 function keepWholeLines(result: CommandResult): CommandResult {
@@ -103,9 +99,5 @@ function understand(
 ): Outcome<string> {
   const mismatch = findMismatch(text, format)
   if (mismatch === undefined) return success(text)
-  return noteGap(
-    format.subject,
-    failure('malformed', `${name} ${mismatch}`, [look('Look at it', command)]),
-    probes,
-  )
+  return noteGap(format, failure('malformed', `${name} ${mismatch}`, [look('Look at it', command)]), probes)
 }

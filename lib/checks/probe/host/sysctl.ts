@@ -1,4 +1,5 @@
 import { quote } from '@lvs/plugin/text'
+import { firewallGap } from '#core/firewall-gap.ts'
 import type { InterfaceSetting } from '#parsers/host/arp-settings.ts'
 import { noteGap } from '../gaps.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
@@ -17,10 +18,12 @@ export async function readSysctl(
   const path = `/proc/sys/${words.join('/')}`
   const content = await readTextFile(path, 4_096, probes)
   const name = words.map(word => word.replaceAll('.', '/')).join('.')
-  if (!content.ok) return content.kind === 'missing' ? content : noteGap(name, content, probes)
+  // rp_filter, and the settings of netfilter.
+  const topic = name.includes('filter') ? firewallGap(name) : name
+  if (!content.ok) return content.kind === 'missing' ? content : noteGap(topic, content, probes)
   if (/^-?\d{1,20}\n$/.test(content.value)) return success(Number(content.value))
   const text = `${path} is ${quote(content.value.trim(), 40)}, expected a line with a number`
-  return noteGap(name, failure('malformed', text), probes)
+  return noteGap(topic, failure('malformed', text), probes)
 }
 
 /** A setting of IPv4 with a value for all interfaces and one for each, such as rp_filter. */

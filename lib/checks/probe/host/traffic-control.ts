@@ -1,6 +1,7 @@
 import type { Deadline } from '@lvs/plugin'
 import { quoteWord } from '@lvs/plugin/text'
 import { look } from '#core/action.ts'
+import { firewallGap } from '#core/firewall-gap.ts'
 import type { Ruleset } from '#parsers/firewall/ruleset.ts'
 import { type Format, formats } from '#parsers/host/formats.ts'
 import { parseQueues, parseShaping, type Queue, type Shaping } from '#parsers/host/traffic-control.ts'
@@ -50,7 +51,7 @@ export async function readTcFilters(probes: Asking, deadline: Deadline): Promise
   if (queues.length > limit) {
     const text = `${queues.length} interfaces may have filters, but the check reads only the first ${limit}`
     const hint = [look('List them', 'tc qdisc show')]
-    noteGap('some filters of traffic control', failure('malformed', text, hint), probes)
+    noteGap(firewallGap('some filters of traffic control'), failure('malformed', text, hint), probes)
   }
   const chains = queues.slice(0, limit).flatMap(({ kind, device }) =>
     (kind === 'clsact' ? (['ingress', 'egress'] as const) : (['ingress'] as const)).map(async way => {

@@ -1,5 +1,6 @@
 import { formatCount, quoteWord } from '@lvs/plugin/text'
 import { type Action, look } from '#core/action.ts'
+import { firewallGap } from '#core/firewall-gap.ts'
 import { type Doubt, findDoubt, isDropped, mayBeUntracked } from '#parsers/firewall/doubt.ts'
 import type { Packet } from '#parsers/firewall/packet.ts'
 import { type Chain, type Condition, programIn, type Ruleset } from '#parsers/firewall/ruleset.ts'
@@ -75,7 +76,11 @@ function noteRule({ chain, rule, exceeded }: Doubt, packet: Packet, probes: Noti
     exceeded === undefined
       ? `the check cannot tell whether ${namePackets(packet)} pass ${kind}${place}`
       : `${namePackets(packet)} exceed the limit of ${formatCount(walkLimits[exceeded])} ${counted[exceeded]} in ${place}`
-  return noteGap('a part of the packet filter', failure('malformed', text, hintToList(chain)), probes).text
+  return noteGap(
+    firewallGap('a part of the packet filter'),
+    failure('malformed', text, hintToList(chain)),
+    probes,
+  ).text
 }
 
 function namePackets({ protocol, address, port, sourcePort }: Packet): string {

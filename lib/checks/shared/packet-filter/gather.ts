@@ -1,6 +1,7 @@
 import type { Deadline } from '@lvs/plugin'
 import { formatCount } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
+import { firewallGap } from '#core/firewall-gap.ts'
 import { limits } from '#core/limits.ts'
 import { type Noting, noteGap } from '#probe/gaps.ts'
 import { mayAdminister } from '#probe/host/capabilities.ts'
@@ -18,7 +19,7 @@ export async function mayReadPacketFilter(isWanted: boolean, probes: Probes): Pr
   if (isWanted || (await mayAdminister(probes))) return true
   // If its door fails, the way out is to repair that.
   const isLost: boolean = probes.whyNoDoor !== undefined && probes.whyNoDoor.kind !== 'denied'
-  noteGap('the packet filter', isLost ? { ...notAsked, hint: [] } : notAsked, probes)
+  noteGap(firewallGap('the packet filter'), isLost ? { ...notAsked, hint: [] } : notAsked, probes)
   return false
 }
 
@@ -35,7 +36,7 @@ export async function readPacketFilter(
   const problem = firewall.ok ? firewall.value.gap : firewall
   // With --firewall, a rule reports it.
   if (problem !== undefined && !isWanted)
-    noteGap(`${firewall.ok ? 'a part of ' : ''}the packet filter`, problem, probes)
+    noteGap(firewallGap(`${firewall.ok ? 'a part of ' : ''}the packet filter`), problem, probes)
   return firewall
 }
 
@@ -61,7 +62,7 @@ export async function trimPacketFilter(
   if (isTooLong(ruleset, journeys)) {
     const text = `a packet meets more than the limit of ${formatCount(limits.metRules)} rules`
     const hint = [fix('Replace long lists of rules with sets')]
-    noteGap('a part of the packet filter', failure('malformed', text, hint), probes)
+    noteGap(firewallGap('a part of the packet filter'), failure('malformed', text, hint), probes)
   }
   return addDoubt({ ...reading, ruleset }, journeys, probes)
 }

@@ -42,7 +42,7 @@ export class Readings {
         this.outputs.get([program, ...argv].join(' ')) ?? probes.command(program, argv, deadline),
       share: (name, read) => this.#shared.getOrInsertComputed(name, read) as ReturnType<typeof read>,
       // A section has its own gap, which changes no result.
-      noteGap: gap => gap.subject === storeGap && probes.noteGap?.(gap),
+      noteGap: gap => gap.kind === storeGap.kind && probes.noteGap?.(gap),
     }
   }
 }

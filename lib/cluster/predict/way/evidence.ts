@@ -1,7 +1,7 @@
 /** The evidence for each hop at a director. Without any, a hop is unknown. */
 
 import { hasServer, type Pool } from '@lvs/checks/balancers'
-import { type Action, daemon, elsewhere, fix, runCommand } from '@lvs/checks/core'
+import { type Action, daemon, elsewhere, firewallKind, fix, runCommand } from '@lvs/checks/core'
 import { findScript } from '@lvs/checks/parsers'
 import type { Situation } from '@lvs/checks/simulation'
 import { joinWords } from '@lvs/plugin/text'
@@ -74,9 +74,7 @@ function readSources({ name, filterGrant }: Director, cluster: Cluster): Record<
       first && doubt(name, first.rule, describeProblem(first, cluster, 'short'), { actions: first.actions })
     )
   }
-  const gap = cluster.gaps.find(
-    ({ host, subject }) => host === name && /filter|traffic control/.test(subject),
-  )
+  const gap = cluster.gaps.find(({ host, kind }) => host === name && kind === firewallKind)
   const ofFilter = (because: string, actions: HopReason['actions']): Hop =>
     cannotTest(name, 'filter unseen', because, ...actions)
   const grant = filterGrant ? [runCommand(filterGrant, `Run on ${name} as root`)] : []

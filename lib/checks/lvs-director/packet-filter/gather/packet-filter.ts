@@ -2,6 +2,7 @@ import type { Deadline } from '@lvs/plugin'
 import { formatCount } from '@lvs/plugin/text'
 import { addressesOf, vipsOf } from '#core/address.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
+import { firewallGap } from '#core/firewall-gap.ts'
 import { limits } from '#core/limits.ts'
 import { sumOf } from '#core/lists.ts'
 import { listSources, type Ruleset } from '#parsers/firewall/ruleset.ts'
@@ -58,7 +59,7 @@ export async function selectPacketFilter(
   const isEmpty = ruleset.every(({ base, rules }) => !base?.drops && rules.length === 0)
   if (services.length > limits.followedServices && !isEmpty) {
     const text = `keepalived.conf has more than the limit of ${formatCount(limits.followedServices)} services`
-    noteGap('the packet filter for some services', failure('malformed', text), probes)
+    noteGap(firewallGap('the packet filter for some services'), failure('malformed', text), probes)
   }
   const [conntrack, loose, own] = await Promise.all([
     readSysctl(['net', 'ipv4', 'vs', 'conntrack'], probes),

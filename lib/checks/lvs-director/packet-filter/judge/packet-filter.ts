@@ -2,6 +2,7 @@ import { state } from '@lvs/plugin'
 import { type Phrase, say } from '@lvs/plugin/text'
 import type { Action } from '#core/action.ts'
 import { type About, joinAbout } from '#core/finding.ts'
+import { firewallGap } from '#core/firewall-gap.ts'
 import { placeholder, thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import type { Stop } from '#parsers/firewall/follow.ts'
@@ -133,7 +134,7 @@ function describeBlockade(
 /** A standby that is also a real server accepts its share of the clients with such a rule. */
 function reportRedirect(services: string, { keyword, program }: NotifyScript): Finding {
   const reason: string = `it redirects clients of ${services}, but ${keyword} ${program} may remove that rule`
-  const unchecked = [{ subject: 'the packet filter as MASTER', reason, actions: [] }]
+  const unchecked = [{ ...firewallGap('the packet filter as MASTER'), reason, actions: [] }]
   return { ...state('OK', `the packet filter of this standby redirects clients of ${services}`), unchecked }
 }
 

@@ -1,5 +1,6 @@
 import { type Deadline, remaining } from '@lvs/plugin'
 import { familyOf } from '#core/address.ts'
+import { firewallGap } from '#core/firewall-gap.ts'
 import { isInSubnet } from '#core/subnet.ts'
 import { effective } from '#parsers/host/arp-settings.ts'
 import type { Interface } from '#parsers/host/interface.ts'
@@ -88,7 +89,7 @@ async function findLossOfOtherNetworks(
   let [dropped, located, active, idle] = [0, 0, 0, 0]
   while (located < minSeconds && active + idle < maxSeconds && idle < 2) {
     if (remaining(deadline) < 2 * interval) {
-      if (active < minSeconds) noteHaste('the drops of rp_filter', probes)
+      if (active < minSeconds) noteHaste(firewallGap('the drops of rp_filter'), probes)
       break
     }
     const drops = await watchDrops(name, interfaces.ok ? interfaces.value : [], probes, deadline)

@@ -1,0 +1,27 @@
+/** Versions before 0.14.0 know no kinds of gaps. They recognise two of them by words in the subject, which only this file knows. */
+
+import { firewallKind } from '@lvs/checks/core'
+import type { Gap } from '@lvs/plugin'
+import { storeGap } from '@lvs/plugin/runner'
+
+/** `title` is the real subject, if `subject` has the words for older monitoring hosts. fields.ts reads it. */
+export type SentGap = Gap & { readonly title?: string }
+
+const olderKinds = [
+  { kind: firewallKind, subject: 'the packet filter', pattern: /filter|traffic control/ },
+  { kind: storeGap.kind, subject: 'changes since earlier runs', pattern: /^changes since earlier runs$/ },
+]
+
+/** Gives the gap of an older agent its kind. */
+export function upgradeGap(gap: Gap): Gap {
+  return {
+    ...gap,
+    kind: gap.kind ?? olderKinds.find(({ pattern }) => pattern.test(gap.subject))?.kind ?? 'other',
+  }
+}
+
+/** Gives a gap a subject by which an older monitoring host recognises its kind. */
+export function keepOlderSubject(gap: Gap): SentGap {
+  const older = olderKinds.find(({ kind, pattern }) => kind === gap.kind && !pattern.test(gap.subject))
+  return older === undefined ? gap : { ...gap, subject: older.subject, title: gap.subject }
+}
