@@ -10,7 +10,7 @@ import { readStored } from './wire/fields.ts'
 import type { Snapshot } from './wire/look.ts'
 import { updateName } from './wire/settings/names.ts'
 import { type Change, packChanges, Unpacker } from './wire/settings/pack.ts'
-import { type HostPast, hostPastSchema, mostSections, type Section } from './wire/settings/schema.ts'
+import { type HostPast, hostPastSchema, maxSections, type Section } from './wire/settings/schema.ts'
 
 /** Adds the past to a look at a whole cluster, and stores this look for the next one. */
 export async function rememberSettings(
@@ -99,7 +99,7 @@ function continuePast(host: string, known: HostPast | undefined, cluster: Cluste
   )
   const sections = [...present.map(({ name, kind, used }) => ({ name, kind, used })), ...unseen].slice(
     0,
-    mostSections,
+    maxSections,
   )
   const since: number = Math.min(known?.since ?? until, until)
   const later = sections.flatMap(({ name }) =>
@@ -110,10 +110,10 @@ function continuePast(host: string, known: HostPast | undefined, cluster: Cluste
   if (changes.length === 0) return { host, since, later, journal: known?.journal, sections }
   const earlier = readEarlier()
   const all: Change[] = [...(earlier ?? []), ...changes]
-  const most: number = findDirector(host) ? clusterLimits.changesOfDirector : clusterLimits.changesOfServer
+  const max: number = findDirector(host) ? clusterLimits.changesOfDirector : clusterLimits.changesOfServer
   const kept: Change[] = all.slice(
     Math.max(
-      all.length - most,
+      all.length - max,
       all.findIndex(each => each.until > oldest),
     ),
   )

@@ -7,7 +7,7 @@ import type { ClusterOptions } from './site/options/options.ts'
 import { memoryLabel, writeReceipt } from './wire/memory.ts'
 
 /** The monitoring system may pass on an older result: it drops some, and starts checks late. */
-const mostFiles: number = 20
+const maxFiles: number = 20
 
 function writePrefix({ memory = '', about }: ClusterOptions): string {
   return `${memory.replace(/[^\w.-]/g, '_').slice(0, 100)}.${about}.`
@@ -36,7 +36,7 @@ export async function storeMemory(
   const older = await listKeys(clusterFiles.pager, writePrefix(options), probes)
   // After a jump of the clock, the last file is not the newest.
   const last: string = makeKey(options.previous?.receipt ?? '', options)
-  for (const { name } of older.slice(0, 1 - mostFiles))
+  for (const { name } of older.slice(0, 1 - maxFiles))
     if (name !== last) await openStored(clusterFiles.pager, name, probes).remove()
   const isSaved: boolean = await openStored(clusterFiles.pager, makeKey(receipt, options), probes).save(
     finding.memory,

@@ -35,13 +35,9 @@ function sample<Value>(arbitrary: fc.Arbitrary<Value>, numRuns: number, salt = 0
   return fc.sample(fc.noBias(arbitrary), { numRuns, seed: seed * 1_000 + salt })
 }
 
-function choose<Item>(items: readonly Item[], most: number, salt: number): readonly Item[] {
-  if (isThorough || items.length <= most) return items
-  return sample(
-    fc.shuffledSubarray([...items], { minLength: most, maxLength: most }),
-    1,
-    salt,
-  ).flat() as Item[]
+function choose<Item>(items: readonly Item[], max: number, salt: number): readonly Item[] {
+  if (isThorough || items.length <= max) return items
+  return sample(fc.shuffledSubarray([...items], { minLength: max, maxLength: max }), 1, salt).flat() as Item[]
 }
 
 const healthy: Outline = {

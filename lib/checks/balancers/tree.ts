@@ -97,7 +97,7 @@ export interface Pool {
   readonly traffic?: readonly Traffic[] | undefined
 }
 
-export const mostDetours: number = 10
+export const maxDetours: number = 10
 
 export interface Route {
   /** The beginning of its paths. Absent for all other requests, and if another condition chooses the route. */
@@ -128,7 +128,7 @@ export interface Page {
   readonly pool?: string | undefined
 }
 
-export const mostPages: number = 10
+export const maxPages: number = 10
 
 export interface Website {
   /** Empty if clients may ask for any name. */

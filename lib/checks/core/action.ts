@@ -142,7 +142,7 @@ export function addLastingSteps(hint: Hint): Hint {
 }
 
 /** A hint must fit into the answer of an agent. */
-const longestCommands = 600
+const maxJoinedLength = 600
 const andAgain = 'echo Run the check again for the rest'
 
 /** The same command for each of these words, which need no quotes. Many words make a loop. */
@@ -164,7 +164,7 @@ function fit(parts: readonly string[]): readonly string[] {
   let size = 0
   return parts.filter((part, at) => {
     size += part.length + 2
-    return at === 0 || size <= longestCommands
+    return at === 0 || size <= maxJoinedLength
   })
 }
 

@@ -49,7 +49,7 @@ export interface CheckedVip {
 }
 
 /** The list must fit into the answer of an agent. */
-export const mostChecked: number = 100
+export const maxChecked: number = 100
 
 export interface DatabaseResult {
   readonly protocol: string

@@ -1,8 +1,8 @@
 import { joinPhrases, type Phrase, type Placeholder, say } from '@lvs/plugin/text'
 
 /** Lists phrases in a sentence, as joinWords() lists words. */
-export function listPhrases(items: readonly Phrase[], most = 5): Phrase {
-  const shown = items.length > most + 1 ? [...items.slice(0, most), `${items.length - most} more`] : items
+export function listPhrases(items: readonly Phrase[], max = 5): Phrase {
+  const shown = items.length > max + 1 ? [...items.slice(0, max), `${items.length - max} more`] : items
   const [last = ''] = shown.slice(-1)
   return shown.length < 2 ? last : say`${joinPhrases(shown.slice(0, -1), ', ')} and ${last}`
 }

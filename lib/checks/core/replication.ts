@@ -44,7 +44,7 @@ export const patience = { interrupted: 30, starting: 3_600, behind: 300 } as con
 export const catchUpSeconds: number = 900
 /** After an idle time, the last transaction is old although nothing is missing. So a lag also needs so many bytes. */
 export const leastLagBytes: number = 16 * 2 ** 20
-export const mostReplicas: number = 50
+export const maxReplicas: number = 50
 
 export function isBroken({ state, seconds = 0 }: Replication): boolean {
   return state === 'stopped' || (state !== 'follows' && state !== 'unknown' && seconds >= patience[state])

@@ -19,7 +19,7 @@ export {
   type ProgramFacts,
   withoutTree,
 } from '../balancers/program.ts'
-export { findEdit, mostNeeds } from '../balancers/proxy/change.ts'
+export { findEdit, maxNeeds } from '../balancers/proxy/change.ts'
 export { ProxyFiles } from '../balancers/proxy/files.ts'
 export {
   type Complaint,
@@ -50,13 +50,13 @@ export {
   countIdle,
   courseSeconds,
   failureKinds,
-  fewestFailures,
   freshSeconds,
-  longestLookSeconds,
   maxPastSeconds,
   maxPastStretches,
+  maxRunIntervalSeconds,
+  maxStretches,
   medianShare,
-  mostStretches,
+  minFailures,
   ownRequests,
   type PastStretch,
   presentSeconds,
@@ -89,7 +89,7 @@ export {
   listServing,
   markBackups,
   matchesName,
-  mostPages,
+  maxPages,
   nameWebsites,
   observations,
   obstacles,

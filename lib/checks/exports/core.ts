@@ -62,7 +62,7 @@ export {
   describePause,
   describeReplication,
   isBroken,
-  mostReplicas,
+  maxReplicas,
   type Replication,
   replicationReasons,
   replicationStates,

@@ -5,7 +5,7 @@ export {
   type DatabaseResult,
   type DirectResult,
   type FailingTracker,
-  mostChecked,
+  maxChecked,
   type Observed,
   type RequestResult,
 } from '../core/observed.ts'

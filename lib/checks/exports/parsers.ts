@@ -70,7 +70,7 @@ export {
   type Candidate,
   findScript,
   listTrackers,
-  mostTrackers,
+  maxTrackers,
   type NotifyScript,
   plainProgram,
   type Tracker,

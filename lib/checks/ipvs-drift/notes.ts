@@ -15,7 +15,7 @@ export function listNotes(all: Drift, selected: readonly ServiceDrift[], options
   const filters = (['virtual-server', 'ignore'] as const).flatMap(name =>
     describeUnmatched(name, options[name].filter(isUnmatched).map(formatFilter), 'virtual server'),
   )
-  const max: number = selected.reduce((most, each) => Math.max(most, countServers(each)), 0)
+  const max: number = selected.reduce((max, each) => Math.max(max, countServers(each)), 0)
   const thresholds = (['up-warning', 'up-critical'] as const)
     .filter(name => options[name] && canAlert(options[name]) && !canAlert(options[name], max))
     .map(name => `--${name} can never trigger: no virtual server has more than ${count(max, 'real server')}`)

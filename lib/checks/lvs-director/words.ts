@@ -24,10 +24,10 @@ export function nameAddresses(holdings: readonly HeldVip[]): string {
 }
 
 /** `192.0.2.21 and 192.0.2.22`; `lvs-checks status` adds their names. */
-export function listHosts(addresses: readonly string[], most = 5): Phrase {
+export function listHosts(addresses: readonly string[], max = 5): Phrase {
   return listPhrases(
     addresses.map(each => hostAt(each)),
-    most,
+    max,
   )
 }
 

@@ -3,7 +3,7 @@ import { count, joinPhrases, joinWords, type Phrase, say, spell, withVerb } from
 import { addressesOf, familyOf } from '#core/address.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { groupAlike } from '#core/group-alike.ts'
-import { type CheckedVip, mostChecked, type Observed } from '#core/observed.ts'
+import { type CheckedVip, maxChecked, type Observed } from '#core/observed.ts'
 import { listPorts, namePorts } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
 import { valueIfOk } from '#probe/outcome.ts'
@@ -90,7 +90,7 @@ function listDefaultGateways({ defaultRoutes }: LocalFacts): string[] | undefine
 
 function listChecked(targets: readonly Target[]): CheckedVip[] {
   const groups = groupAlike(targets, ({ method, vip }) => (method === 'NAT' ? method : `${method} ${vip}`))
-  return groups.slice(0, mostChecked).map(same => {
+  return groups.slice(0, maxChecked).map(same => {
     const [{ method, vip }] = same
     const ports: string[] = listPorts(same.flatMap(({ service }) => service ?? []))
     return { method, vip: method === 'NAT' ? undefined : vip, ports }

@@ -17,7 +17,7 @@ const manyItems = 200
 export const itemsOfLists = new WeakMap<z.core.$ZodType, z.ZodType>()
 
 /** Stops at the first invalid item. z.array() would keep an error for each, and a short answer can unpack to millions. */
-export function list<Item extends z.ZodType>(item: Item, most: number) {
+export function list<Item extends z.ZodType>(item: Item, max: number) {
   let count = 0
   let reader: Item = item
   const schema = z.unknown().transform((items, context): z.output<Item>[] => {
@@ -25,9 +25,9 @@ export function list<Item extends z.ZodType>(item: Item, most: number) {
       context.issues.push({ code: 'custom', input: undefined, message, path })
       return z.NEVER
     }
-    if (!Array.isArray(items)) return refuse(`expected a list of at most ${most} items`)
-    if (items.length > most) {
-      context.issues.push({ code: 'too_big', origin: 'array', maximum: most, input: undefined })
+    if (!Array.isArray(items)) return refuse(`expected a list of at most ${max} items`)
+    if (items.length > max) {
+      context.issues.push({ code: 'too_big', origin: 'array', maximum: max, input: undefined })
       return z.NEVER
     }
     const valid: z.output<Item>[] = []

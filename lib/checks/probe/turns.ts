@@ -5,8 +5,8 @@ export class Turns {
   readonly #urgent = new Set<() => void>()
   readonly #others = new Set<() => void>()
 
-  constructor(most: number) {
-    this.most = most
+  constructor(max: number) {
+    this.most = max
   }
 
   get waiting(): number {

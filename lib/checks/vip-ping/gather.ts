@@ -42,14 +42,16 @@ export async function gatherPing(
 }
 
 /** A fault of this host concerns all targets, so a few of them show it. */
-const mostLooks = 5
+const maxInspected = 5
 
 /** Looks at the own path of this host to targets that do not answer. */
 async function lookAtSilent(
   targets: readonly TargetFacts[],
   look: FindFirstHop,
 ): Promise<readonly TargetFacts[]> {
-  const silent = targets.filter(each => isSilent(each) && !isOfLoopback(addressOf(each))).slice(0, mostLooks)
+  const silent = targets
+    .filter(each => isSilent(each) && !isOfLoopback(addressOf(each)))
+    .slice(0, maxInspected)
   if (silent.length === 0) return targets
   const looks = silent.map(async each => [each, await look(addressOf(each))] as const)
   const found = new Map(await Promise.all(looks))

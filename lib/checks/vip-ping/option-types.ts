@@ -11,7 +11,7 @@ export interface PingLimits {
 }
 
 const millisecondsOf: Readonly<Record<string, number>> = { us: 0.001, ms: 1, s: 1000 }
-const longestRta = 3_600_000
+const maxRta = 3_600_000
 
 /** The defaults of check_icmp. */
 export const usualLimits = { warning: { rta: 200, loss: 40 }, critical: { rta: 500, loss: 80 } } as const
@@ -37,7 +37,7 @@ export function limits(usual: PingLimits): Kind<PingLimits> {
         /^([\d.]{1,12})(us|ms|s)?,([\d.]{1,12})%?$/.exec(pair) ?? []
       const rta = (parseDecimal(time) ?? 0) * (millisecondsOf[unit] ?? 1)
       const loss = parseDecimal(percent) ?? 0
-      return rta > 0 && rta <= longestRta && loss > 0 && loss < 1000 ? { rta, loss } : undefined
+      return rta > 0 && rta <= maxRta && loss > 0 && loss < 1000 ? { rta, loss } : undefined
     },
     whyNeverTriggers: ({ loss }) =>
       loss > 100 ? 'the packet loss is at most 100 %, so only the time counts' : undefined,
@@ -55,19 +55,19 @@ export function readPlainThresholds(numbers: readonly string[]): Record<string, 
   }
 }
 
-const shortestInterval = 0.002
-const longestInterval = 60
+const minInterval = 0.002
+const maxInterval = 60
 
 /** The time between two packets: `0.2` in seconds, as in ping, or `80ms` and `80`, as in check_icmp. */
 export const interval: Kind<number> = {
   placeholder: 'SECONDS',
-  expected: `a time between two packets from ${shortestInterval} to ${longestInterval} s such as 0.2 or 80ms`,
+  expected: `a time between two packets from ${minInterval} to ${maxInterval} s such as 0.2 or 80ms`,
   example: '0.2',
   parse: text => {
     const [, time = '', written] = /^([\d.]{1,12})(us|ms|s)?$/.exec(text) ?? []
-    const unit = written ?? (Number(time) > longestInterval ? 'ms' : 's')
+    const unit = written ?? (Number(time) > maxInterval ? 'ms' : 's')
     const seconds = ((parseDecimal(time) ?? 0) * (millisecondsOf[unit] ?? 1)) / 1000
-    return seconds >= shortestInterval && seconds <= longestInterval ? seconds : undefined
+    return seconds >= minInterval && seconds <= maxInterval ? seconds : undefined
   },
 }
 

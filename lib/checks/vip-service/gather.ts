@@ -16,9 +16,9 @@ import { findOwnVip } from './vip/gather.ts'
 export type Ask<Attempt> = (target: Target, deadline: Deadline, total: number) => Promise<Attempt>
 
 /** Real servers wait for their turn while so many connections are open. */
-export const mostAtOnce = 100
+export const maxAtOnce = 100
 /** So many of them never wait, however many connections go through the VIP. */
-const fewestDirect = 8
+const minDirect = 8
 
 /** Together with the first connection, they reach each of up to four real servers. */
 const sampledCertificates = 3
@@ -52,7 +52,7 @@ export async function askService<Attempt extends Conversation>(
   )
   const [throughVip, realServers, certificates, firstHop] = await Promise.all([
     asked,
-    askInTurn(listed.value, Math.max(fewestDirect, mostAtOnce - options.connections), deadline, askServer),
+    askInTurn(listed.value, Math.max(minDirect, maxAtOnce - options.connections), deadline, askServer),
     Promise.all(samples),
     own === undefined ? lookIfSilent(asked, vip, probes, deadline) : undefined,
   ])

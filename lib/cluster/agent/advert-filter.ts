@@ -4,14 +4,14 @@ import { judgeSenders } from '@lvs/checks/rules'
 import type { AdvertFilter } from '#wire/answer.ts'
 import { summarize } from './summarize.ts'
 
-const mostDrops = 20
+const maxDrops = 20
 
 /** The senders whose multicast adverts this director would not receive. */
 export function describeAdvertFilter(facts: LocalFacts, options: DirectorOptions): AdvertFilter | undefined {
   const { firewall = 'not asked', senders = [] } = facts.packetFilter ?? {}
   if (firewall === 'not asked' || !firewall.ok) return undefined
   const drops = judgeSenders(facts, options, firewall.value.ruleset, senders)
-    .slice(0, mostDrops)
+    .slice(0, maxDrops)
     .flatMap(({ finding, ...drop }) => {
       const { state = finding.state } = options.state.findLast(({ rule }) => rule === finding.rule) ?? {}
       return summarize({ ...finding, state }).problems.map(problem => ({ ...drop, problem }))

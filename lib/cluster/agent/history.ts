@@ -14,7 +14,7 @@ import type { History, LogEvent, Past } from '#wire/answer.ts'
 import { logNotes } from '#wire/write-answer.ts'
 import type { Context } from './run-check.ts'
 
-const mostEvents = 1_000
+const maxEvents = 1_000
 /** Milliseconds. keepalived logs the same change of a real server once for each of its virtual servers. */
 const atOnce = 10_000
 
@@ -33,9 +33,9 @@ export async function readHistory(
   const all = [...listKnown(director), ...listLogged(lines)]
     .filter(({ time }) => time >= since)
     .toSorted((one, other) => one.time - other.time)
-  const events = all.slice(-mostEvents)
+  const events = all.slice(-maxEvents)
   if (!log.ok) return { events, problem: shorten(log.text, 300) }
-  const begins = all.length > mostEvents ? events[0]?.time : log.value.completeSince
+  const begins = all.length > maxEvents ? events[0]?.time : log.value.completeSince
   return { events, begins: begins !== undefined && begins > since ? begins : undefined }
 }
 
@@ -94,7 +94,7 @@ function note(time: number | undefined, text: string): LogEvent[] {
 }
 
 /** Of all instances together: the answer of an agent must stay short. */
-const mostUpsets = 200
+const maxUpsets = 200
 
 /** What the log of this director shows about an instance. undefined if the check cannot rely on the log. */
 export function describePast(name: string, { log, now, keepalived }: LocalFacts): Past | undefined {
@@ -111,7 +111,7 @@ export function describePast(name: string, { log, now, keepalived }: LocalFacts)
   // The log does not show when keepalived was killed.
   const isCurrent = idle !== undefined && isStopped === (idle.last.to === 'stopped')
   return {
-    upsets: upsets.slice(-Math.max(3, Math.floor(mostUpsets / Math.max(2, instances.length)))),
+    upsets: upsets.slice(-Math.max(3, Math.floor(maxUpsets / Math.max(2, instances.length)))),
     idle: isCurrent
       ? {
           seconds: ago(idle.since),

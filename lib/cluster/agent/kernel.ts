@@ -35,7 +35,7 @@ export interface Reading extends Pick<Kernel, 'settings' | 'sample'> {
 /** About 3,500 connections of IPv4. For each page of the file, the kernel walks through its list from the beginning. */
 const sampleSize = 256 * 1024
 /** Longer than any line. */
-const longestLine = 256
+const maxLineLength = 256
 
 /** @param pid a process in another network namespace. /proc/sys only shows the settings of our own */
 export async function readKernel(pid: number | undefined, probes: Probes): Promise<Reading> {
@@ -46,7 +46,7 @@ export async function readKernel(pid: number | undefined, probes: Probes): Promi
     if (setting.ok) settings[name] = setting.value
   }
   if (!text.ok) return { settings, problem: text }
-  const isWhole = text.value.length < sampleSize - longestLine
+  const isWhole = text.value.length < sampleSize - maxLineLength
   const connections: Connection[] = parseConnections(text.value)
   const { prints, ...counts } = summarizeConnections(text.value, connections)
   const templates: number = counts.remembered.reduce((sum, [, clients]) => sum + clients, 0)
@@ -153,7 +153,7 @@ export async function gatherTraffic(
   return undefinedIfEmpty(all)
 }
 
-const mostSeconds = 2
+const maxSeconds = 2
 
 /**
  * The traffic of each virtual server. No verdict needs it, so a failure only leaves it unknown.
@@ -167,9 +167,9 @@ export async function gatherCounters(
 ): Promise<View['counters']> {
   // ipvsadm would load the module, and it only sees its own network namespace.
   if (!table.ok || !expected.ok || table.value.saved || table.value.services.length === 0) return undefined
-  if (isTableElsewhere(expected.value, director) || secondsLeft(deadline) < mostSeconds) return undefined
+  if (isTableElsewhere(expected.value, director) || secondsLeft(deadline) < maxSeconds) return undefined
   if (!mayUseSudo && !(await mayAdminister(probes))) return undefined
-  const counters = valueIfOk(await askCounters([], probes, withinSeconds(mostSeconds, deadline)))
+  const counters = valueIfOk(await askCounters([], probes, withinSeconds(maxSeconds, deadline)))
   if (counters === undefined) return undefined
   return table.value.services.flatMap(({ service, servers }) => {
     const key = formatService(service)

@@ -7,7 +7,7 @@ import { readSetting } from '@lvs/checks/probe'
 import type { Link } from '@lvs/checks/simulation'
 import { undefinedIfEmpty } from '#core/lists.ts'
 
-const most = { links: 100, addresses: 200 }
+const max = { links: 100, addresses: 200 }
 
 /** The interfaces with IPv4 VIPs that have a subnet. No check needs them, so a failure only leaves them unknown. */
 export async function describeLinks(
@@ -31,7 +31,7 @@ export async function describeLinks(
       networkOf(address, prefix),
     )
     const addresses = [...own.filter(hasSubnet), ...firsts.values().flatMap(same => same.slice(0, 1))]
-    if (addresses.length > most.addresses || links.length === most.links) continue
+    if (addresses.length > max.addresses || links.length === max.links) continue
     const setting = await readSetting(device, 'promote_secondaries', { readFile: probes.readFile })
     links.push({
       device,

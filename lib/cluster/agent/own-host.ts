@@ -162,8 +162,8 @@ async function runOwnChecks(calls: readonly (readonly string[])[], context: Cont
   return runInTurns(calls, words => (first && words === asking ? first : runCheck(words, context)))
 }
 
-const mostAddresses = 500
-const mostMacs = 100
+const maxAddresses = 500
+const maxMacs = 100
 
 /** Only the monitoring host knows which addresses are floating. */
 async function describeAddresses(
@@ -175,10 +175,10 @@ async function describeAddresses(
   const all = await readLocalAddresses('/proc/net', probes)
   const own = all.ok ? all.value.filter(each => !vips.has(each) && !each.startsWith('fe80:')) : undefined
   return {
-    addresses: own !== undefined && own.length <= mostAddresses ? own : undefined,
-    ownVips: ownVips?.held.slice(0, mostAddresses),
-    routed: network.value.routed?.slice(0, mostAddresses),
-    macs: network.value.macs?.slice(0, mostMacs),
+    addresses: own !== undefined && own.length <= maxAddresses ? own : undefined,
+    ownVips: ownVips?.held.slice(0, maxAddresses),
+    routed: network.value.routed?.slice(0, maxAddresses),
+    macs: network.value.macs?.slice(0, maxMacs),
   }
 }
 

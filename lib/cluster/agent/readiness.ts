@@ -1,7 +1,7 @@
 /** NRPE takes no arguments, so a new real server cannot learn its services. It checks all that it could serve instead. */
 
 import { isOfLoopback, listPorts } from '@lvs/checks/core'
-import { findSigns, mostChecked } from '@lvs/checks/facts'
+import { findSigns, maxChecked } from '@lvs/checks/facts'
 import { parseLocalRoutes } from '@lvs/checks/parsers'
 import { askIp, readInterfaces, readSockets } from '@lvs/checks/probe'
 import { runInTurns } from '#probe/concurrency.ts'
@@ -16,7 +16,7 @@ import { describeTunnelEnds } from './tunnels.ts'
 
 const check = 'check_lvs_realserver'
 /** The check looks at 2,000 services. */
-const most = { vipsOfCall: 20, ports: 100 }
+const max = { vipsOfCall: 20, ports: 100 }
 
 export async function answerReadiness(context: Context): Promise<string> {
   const began: number = context.deadline.today()
@@ -44,7 +44,7 @@ async function checkAll(context: Context): Promise<Pick<Snapshot, 'problem' | 'r
     ...listCalls(vips, ports),
   ]
   const checked = await runInTurns(calls, words => runCheck(words, context))
-  const isWhole: boolean = ports.length <= most.ports && vips.length <= mostChecked
+  const isWhole: boolean = ports.length <= max.ports && vips.length <= maxChecked
   const [tunnelEnds, accepted] = await Promise.all([
     describeTunnelEnds(listRealServerFacts(checked), context),
     isWhole ? listAccepted(context) : undefined,
@@ -68,8 +68,8 @@ async function listAccepted({ probes, deadline }: Context): Promise<View['accept
 }
 
 function listCalls(vips: readonly string[], ports: readonly string[]): string[][] {
-  const portWords: string[] = ports.slice(0, most.ports).flatMap(port => ['-p', port])
-  const groups = Map.groupBy(vips.slice(0, mostChecked), (_, at) => Math.floor(at / most.vipsOfCall))
+  const portWords: string[] = ports.slice(0, max.ports).flatMap(port => ['-p', port])
+  const groups = Map.groupBy(vips.slice(0, maxChecked), (_, at) => Math.floor(at / max.vipsOfCall))
   const direct = [...groups.values()].flatMap(group =>
     ['DR', 'TUN'].map(method => ['--method', method, ...group.flatMap(vip => ['--vip', vip])]),
   )

@@ -19,7 +19,7 @@ import type { Segments } from '#wire/traffic.ts'
 import type { Context } from './run-check.ts'
 
 const sample = { size: 56, packets: 150, interval: 0.01, seconds: 3 }
-const mostNeighbours: number = 4
+const maxNeighbours: number = 4
 /** Of the pings to one neighbour. A host that loses more limits its answers on purpose, or is down. */
 const lossy = { fewest: 2, share: 0.6 }
 /** Milliseconds for the pings, and for all that follows them. */
@@ -95,7 +95,7 @@ async function askWitnesses(
     .map(({ address }) => address)
     .filter(address => address !== worst?.address || worst.resent === 0 || servers.has(address))
     .toSorted(orderBy(address => address !== worst?.address))
-    .slice(0, mostNeighbours)
+    .slice(0, maxNeighbours)
   const replies = await Promise.all(neighbours.map(target => probes.ping({ target, ...sample }, deadline)))
   const pings = replies.flatMap((reply, at) => {
     const server: string | undefined = servers.has(neighbours[at]) ? neighbours[at] : undefined

@@ -9,7 +9,7 @@ import { undefinedIfEmpty } from '#core/lists.ts'
 import type { View } from '#wire/answer.ts'
 import type { Context } from './run-check.ts'
 
-const mostPorts: number = 200
+const maxPorts: number = 200
 
 export async function gatherServedTraffic(
   facts: readonly RealServerFacts[],
@@ -29,6 +29,6 @@ export async function gatherServedTraffic(
   if (ports.length === 0) return undefined
   const { readServedTraffic } = await import('#balancers/proxy/served.ts')
   const distinct: ServedPort[] = uniqueBy(ports, ({ key }) => key)
-  const all = await readServedTraffic(distinct.slice(0, mostPorts), noteSource, probes, deadline)
+  const all = await readServedTraffic(distinct.slice(0, maxPorts), noteSource, probes, deadline)
   return undefinedIfEmpty(all)
 }

@@ -6,7 +6,7 @@ import { findPriority } from '@lvs/checks/simulation'
 import type { Standing, TrackerState } from '#wire/answer.ts'
 
 /** The answer of an agent has little room. */
-const mostInstances = 50
+const maxInstances = 50
 
 /** What the log of a director shows. */
 interface Logged extends TrackingLog {
@@ -19,7 +19,7 @@ interface Logged extends TrackingLog {
 /** How the instances of this director stand in the election, by their names. */
 export function findStandings(facts: LocalFacts): Map<string, Standing> {
   const instances = facts.expected.ok ? facts.expected.value.instances : []
-  if (instances.length > mostInstances || findLoaded(facts, 0) !== 'yes') return new Map()
+  if (instances.length > maxInstances || findLoaded(facts, 0) !== 'yes') return new Map()
   const logged = readLogged(facts)
   return new Map(
     instances.flatMap(({ name, candidate }) =>

@@ -15,9 +15,9 @@ import type { Finding } from '#rules/findings.ts'
 import type { Report, SentProblem } from '#wire/answer.ts'
 import type { Snapshot } from '#wire/look.ts'
 
-const mostProblems = 50
-const mostMentions = 200
-const longestText = 1_000
+const maxProblems = 50
+const maxMentions = 200
+const maxTextLength = 1_000
 
 /** The part of a result that matters for the whole cluster. */
 export function summarize(result: FindingOf): Omit<Report, 'host' | 'check' | 'target'> {
@@ -38,7 +38,7 @@ export function summarize(result: FindingOf): Omit<Report, 'host' | 'check' | 't
     ...(gaps.length > 0 && { unchecked: gaps.map(shortenGap) }),
     state: finding.state,
     observed: observedIn(finding),
-    problems: problems.slice(0, mostProblems).map(each => toProblem(unwrapCertificate(each))),
+    problems: problems.slice(0, maxProblems).map(each => toProblem(unwrapCertificate(each))),
     metrics: metricsOf(finding).map(({ label, value, unit }) => ({
       label: shorten(label, 200),
       value: Number.isFinite(value) ? value : undefined,
@@ -114,13 +114,13 @@ function toProblem(finding: Finding): SentProblem {
   const text = spell(phrase)
   // Half a command must not be pasted.
   const fitting = [actions, actions.filter(({ isLasting }) => !isLasting)]
-  const whole = fitting.find(each => (spellHint(each)?.length ?? 0) <= longestText) ?? []
+  const whole = fitting.find(each => (spellHint(each)?.length ?? 0) <= maxTextLength) ?? []
   return {
     rule,
     variant,
     state,
-    text: shorten(text, longestText),
-    phrase: typeof phrase === 'string' || text.length > longestText ? undefined : phrase,
+    text: shorten(text, maxTextLength),
+    phrase: typeof phrase === 'string' || text.length > maxTextLength ? undefined : phrase,
     hint: spellHint(whole),
     mentions: listMentions(about),
     about,
@@ -131,11 +131,11 @@ function toProblem(finding: Finding): SentProblem {
 }
 
 function listMentions({ realServers = [], vips = [], services = [] }: About): string[] {
-  const endpoints = services.slice(0, mostMentions).map(key => {
+  const endpoints = services.slice(0, maxMentions).map(key => {
     const endpoint = key.startsWith('FWM') ? undefined : parseEndpoint(key.slice(key.indexOf(' ') + 1))
     return endpoint === undefined ? key : `${endpoint.host} ${endpoint.port ?? 0}`
   })
   return unique([...realServers, ...vips, ...endpoints])
-    .slice(0, mostMentions)
+    .slice(0, maxMentions)
     .map(each => shorten(each, 300))
 }

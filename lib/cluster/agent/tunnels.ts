@@ -7,7 +7,7 @@ import type { SentTunnel, TunnelEnds } from '#wire/tunnels.ts'
 import type { Context } from './run-check.ts'
 
 /** The answer must fit into NRPE. */
-const most = { groups: 100, services: 200, devices: 100 }
+const max = { groups: 100, services: 200, devices: 100 }
 
 /** The tunnels in keepalived.conf of a director. */
 export function listTunnels({ expected }: DriftFacts): SentTunnel[] | undefined {
@@ -26,9 +26,9 @@ export function listTunnels({ expected }: DriftFacts): SentTunnel[] | undefined 
         }))
       })
   })
-  const groups = groupAlike(all.take(most.services).toArray(), ({ way }) => JSON.stringify(way))
+  const groups = groupAlike(all.take(max.services).toArray(), ({ way }) => JSON.stringify(way))
   if (groups.length === 0) return undefined
-  return groups.slice(0, most.groups).map(same => ({
+  return groups.slice(0, max.groups).map(same => ({
     ...same[0].way,
     vips: unique(same.flatMap(({ service }) => (service.kind === 'address' ? service.address : []))),
     services: same.map(({ service }) => formatService(service)),
@@ -46,7 +46,7 @@ export async function describeTunnelEnds(
   )?.local
   if (facts?.interfaces.ok !== true) return undefined
   const devices = listDevices(facts)
-  if (devices.length > most.devices) return undefined
+  if (devices.length > max.devices) return undefined
   const ports = await readFouPorts(probes, deadline)
   return { devices, ports: valueIfOk(ports) }
 }

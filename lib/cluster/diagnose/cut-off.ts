@@ -13,12 +13,12 @@ import type { CutOff, SignOfLife } from './details.ts'
 import { listUsed } from './health-checks.ts'
 
 /** So many hosts are silent for a common reason. */
-const mostSilent = 20
+const maxSilent = 20
 
 /** undefined unless the cause is the silence of hosts, and each of them shows a sign of life elsewhere. */
 export function findCutOff({ cause, alike }: Fault, cluster: Cluster): CutOff | undefined {
   const hosts: string[] = unique(alike.flatMap(listSilent))
-  const signs = hosts.length > mostSilent ? [] : hosts.map(name => findSignOfLife(name, cluster))
+  const signs = hosts.length > maxSilent ? [] : hosts.map(name => findSignOfLife(name, cluster))
   const [sign] = signs
   if (sign === undefined || signs.includes(undefined)) return undefined
   return { hosts, from: hasTrait(cause.rule, 'silent host') ? undefined : cause.host, sign }

@@ -39,7 +39,7 @@ interface Comparison {
 }
 
 /** Nobody reads more. The worst ones are kept. */
-const mostDifferences = 300
+const maxDifferences = 300
 
 /**
  * Compares each director with each other one. The one that differs from most others comes first.
@@ -78,7 +78,7 @@ export function compareDirectors(
     const adviseReload = findReload(own, peer)
     const findings = (isTurned ? compare(own, peer) : pair.differences)
       .toSorted(orderBy(({ rule }) => severity(stateOf(rule))))
-      .slice(0, mostDifferences)
+      .slice(0, maxDifferences)
       .map(each => reportDifference(each, adviseReload(each) ?? nameFixes(each, own, peer), findBlock))
     const finding = findings.length === 0 ? state('OK', '') : group('', joinDifferences(findings))
     return { host: own.name, peer: peer.name, finding }

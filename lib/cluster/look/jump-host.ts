@@ -19,7 +19,7 @@ interface Credentials {
   readonly keyAgent: string | undefined
 }
 
-const mostJumps = 4
+const maxJumps = 4
 const failureMark = 'lvs-checks: no way through '
 /** The messages of ssh often lack the name of the host, which is `$0`. Those of a jump host that works would only mislead. */
 const script = `{ said=$(ssh "$@" 2>&1 >&3) || printf "%s\\n" "$said" "${failureMark}$0" >&2; } 3>&1`
@@ -35,7 +35,7 @@ export function listJumps({ ssh }: Site): Jump[] {
     if (host === undefined) return []
     return { name, destination: [...(user ? ['-l', user] : []), ...(port ? ['-p', `${port}`] : []), host] }
   })
-  return jumps.length === names.length && jumps.length <= mostJumps ? jumps : []
+  return jumps.length === names.length && jumps.length <= maxJumps ? jumps : []
 }
 
 /**

@@ -16,7 +16,7 @@ import type { Report } from '#wire/answer.ts'
 import type { Snapshot } from '#wire/look.ts'
 
 /** The kernel needs up to 8 s to give up an old neighbour entry. */
-const mostPings: number = 10
+const maxPings: number = 10
 
 /** undefined without a proof. An outage of the whole cluster then stays CRITICAL. */
 export async function findOwnOutage(
@@ -70,7 +70,7 @@ function hasAnswer({ check, problems }: Report): boolean {
 /** Many routers drop ping, but each answers ARP. */
 async function isGone(router: string, device: string, { probes, deadline }: Context): Promise<boolean> {
   const request = { target: router, source: device, packets: 1, interval: 1, seconds: 1, size: 56 }
-  for (let count = 0; count < mostPings && secondsLeft(deadline) > 2; count++) {
+  for (let count = 0; count < maxPings && secondsLeft(deadline) > 2; count++) {
     const reply = await probes.ping(request, deadline)
     if (!reply.ok || reply.value.received > 0) return false
     const all = await readNeighbours(probes, deadline)

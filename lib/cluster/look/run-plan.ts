@@ -30,11 +30,11 @@ export async function runPlan(plan: Plan, layout: Layout, asking: Asking): Promi
     layout.vips.includes(address) && (await stale.promise).has(address)
   const probes = { ...asking.probes, isKnownStale }
   const { here, checks, lookAt } = await listTasks(plan, layout, { ...asking, probes })
-  const most = asking.options['max-hosts']
+  const max = asking.options['max-hosts']
   const isFew = {
     director: true,
-    'real server': layout.realServers.length <= most,
-    VIP: layout.vips.length <= most,
+    'real server': layout.realServers.length <= max,
+    VIP: layout.vips.length <= max,
   }
   const { few = [], many = [] } = Object.groupBy(plan.hosts, ({ kind }) => (isFew[kind] ? 'few' : 'many'))
   const index = new AddressIndex(layout)
@@ -49,7 +49,7 @@ export async function runPlan(plan: Plan, layout: Layout, asking: Asking): Promi
     looks.getOrInsertComputed(host, () => hadHeadStart.then(() => lookInTurn(host)))
   // A silent host uses up the time limit of its services. So likely suspects are checked meanwhile, but only real ones count.
   const lookEarly = (names: readonly string[]) => {
-    for (const host of select(names)) if (looks.size < most) lookOnce(host).catch(() => undefined)
+    for (const host of select(names)) if (looks.size < max) lookOnce(host).catch(() => undefined)
   }
   const follow = async (running: Promise<Heard>) => {
     const heard = await running
@@ -117,7 +117,7 @@ export async function runPlan(plan: Plan, layout: Layout, asking: Asking): Promi
   const isInterrupted = secondsLeft(asking.deadline) >= secondLook ? matchInterrupted(results) : () => false
   if (mayBeStarting(results) && results.some(isInterrupted)) await pause(startMs, asking.deadline)
   const first = await awaitFloating(await repeat(results, isInterrupted), repeat, layout, asking.deadline)
-  const chosen = select(findSuspects(first, index)).slice(0, most)
+  const chosen = select(findSuspects(first, index)).slice(0, max)
   const heard = [...first, ...(await runInTurns(chosen, lookOnce))]
   const views = heard.flatMap(({ view }) => view ?? [])
   const [direct, neighbours, timings] = await Promise.all([askedDirectly, watching, timing])

@@ -21,7 +21,7 @@ import type { Task } from './plan-tasks.ts'
 /** A suspect needs so many times as long as the quickest sibling. */
 const factor: number = 10
 /** One slow host may be behind many services. */
-const mostServices: number = 5
+const maxServices: number = 5
 /** Seconds for all that follows. */
 const reserve: number = 3
 
@@ -43,7 +43,7 @@ export async function timeSlowServers(
   const began: number = deadline.elapsed()
   const repeated = asked
     .filter(({ first }) => isSuspicious(first, secondsLeft(deadline) - reserve))
-    .slice(0, mostServices)
+    .slice(0, maxServices)
     .map(async ({ key, sample, first }) => {
       const later: DirectResult[] = (await Promise.all([sample(), sample()])).flatMap(listAnswers)
       const seconds: number = roundSeconds((deadline.elapsed() - began) / 1000)

@@ -60,9 +60,9 @@ const agentStart = 500
 /** Milliseconds. Slow checks must not keep a changed description from the plan. */
 const slowAgent = 5_000
 /** Milliseconds. A director that needs longer counts as silent. */
-const longestWait = 10_000
+const maxWaitMs = 10_000
 /** As in the site file. */
-const mostDirectors = 16
+const maxDirectors = 16
 
 /** Asks the directors for their descriptions, and knows at each moment what is known about each. */
 export class Survey {
@@ -128,9 +128,9 @@ export class Survey {
   }
 
   /** @param ms the longest wait for the directors that have not answered yet */
-  async finish(ms = longestWait): Promise<FoundCluster> {
+  async finish(ms = maxWaitMs): Promise<FoundCluster> {
     await this.wait(ms)
-    this.close(ms === longestWait ? `no answer within the limit of ${longestWait / 1000} s` : undefined)
+    this.close(ms === maxWaitMs ? `no answer within the limit of ${maxWaitMs / 1000} s` : undefined)
     const { site, deadline } = this.#surveying
     const peers = this.#entries.flatMap(entry => (entry.isPeer ? chooseSource(entry, deadline.today()) : []))
     return { site, sources: this.listSources(), silentPeers: peers.filter(({ description }) => !description) }
@@ -245,7 +245,7 @@ export class Survey {
         .filter(each => !description?.addresses.includes(each) && !each.startsWith('fe80:')),
     )
     const [longest = []] = lists.toSorted((one, other) => other.length - one.length)
-    const peers = unique(longest).slice(0, mostDirectors - 1)
+    const peers = unique(longest).slice(0, maxDirectors - 1)
     this.#entries = this.#entries.filter(({ isPeer, address }) => !isPeer || peers.includes(address))
     const added = peers.filter(peer => !this.#entries.some(each => each.isPeer && each.address === peer))
     await Promise.all(

@@ -1,4 +1,4 @@
-import { fewestFailures, sumPresent } from '@lvs/checks/balancers'
+import { minFailures, sumPresent } from '@lvs/checks/balancers'
 import { look } from '@lvs/checks/core'
 import { collectGarbage, waitAtMost } from '@lvs/checks/probe'
 import { isStarved } from '@lvs/plugin/runner'
@@ -248,7 +248,7 @@ function dropNeedlessErrors(gathered: Gathered): Gathered {
 
 function hasFailures({ traffic = [], pools }: SentProgram): boolean {
   const ofPools = pools.flatMap(pool => [pool, ...pool.servers]).flatMap(each => each.traffic ?? [])
-  return [...traffic, ...ofPools].some(each => sumPresent(each).failed >= fewestFailures)
+  return [...traffic, ...ofPools].some(each => sumPresent(each).failed >= minFailures)
 }
 
 function refuse(error: unknown, { cluster }: ClusterOptions): Gathered {

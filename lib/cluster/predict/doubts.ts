@@ -2,7 +2,7 @@
 
 import { promoteSecondaries } from '@lvs/checks/advice'
 import { type Action, elsewhere, fix, orElse } from '@lvs/checks/core'
-import { mostTrackers } from '@lvs/checks/parsers'
+import { maxTrackers } from '@lvs/checks/parsers'
 import type { Doubt } from '@lvs/checks/simulation'
 import { quoteWord } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
@@ -37,10 +37,10 @@ export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluste
         adviseReload(director, cluster) ?? checkLogAccess(director),
       )
     case 'no candidate': {
-      const shorten: string = `Remove trackers: the limit for an instance with its sync group is ${mostTrackers}`
+      const shorten: string = `Remove trackers: the limit for an instance with its sync group is ${maxTrackers}`
       // Without a description, this host has read the file itself.
       if (cluster.findDirector(director)?.description === undefined)
-        return because(`an instance of ${director} has more than ${mostTrackers} trackers`, fix(shorten))
+        return because(`an instance of ${director} has more than ${maxTrackers} trackers`, fix(shorten))
       return because(
         `${director} has not described its trackers`,
         adviseUpgrade(director),

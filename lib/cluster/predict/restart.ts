@@ -94,8 +94,8 @@ function join(down: Played, up: Played): Played {
     const second = findLater(first) ?? first
     const gaps = [findGap(first)?.most ?? 0, findGap(second)?.most ?? 0]
     const away = first.after.length === 0 && first.before.length > 0 ? secondsAway(first) : 0
-    const most = Math.max(...gaps, away)
-    const vacant = most > 0 && Number.isFinite(most) ? { least: 0, most } : undefined
+    const max = Math.max(...gaps, away)
+    const vacant = max > 0 && Number.isFinite(max) ? { least: 0, most: max } : undefined
     return { ...first, after: second.after, doubt: first.doubt ?? second.doubt, vacant }
   })
   const returned = new Set(up.services.map(({ key }) => key))

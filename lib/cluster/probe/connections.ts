@@ -5,7 +5,7 @@ import type { Deadline } from '@lvs/plugin'
 import { parseEstablished } from '#parsers/established.ts'
 
 /** Of the whole host. With more, counting them would cost more than all checks together. */
-const mostConnections = 20_000
+const maxConnections = 20_000
 
 /**
  * The established connections of the services on these TCP ports, by formatService(). undefined if the host has too many, or
@@ -17,7 +17,7 @@ export async function countConnections(
   deadline: Deadline,
 ): Promise<ReadonlyMap<string, number> | undefined> {
   const all = (await readKernelCounters(['snmp'], probes)).get('CurrEstab')
-  if (all === undefined || all > mostConnections) return undefined
+  if (all === undefined || all > maxConnections) return undefined
   const filter: string = unique(ports)
     .map(port => `sport = :${port}`)
     .join(' or ')

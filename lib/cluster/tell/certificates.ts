@@ -22,7 +22,7 @@ import { writeCommandLine } from '#site/options/command-line.ts'
 import type { Certificate, Chain } from '#wire/certificate.ts'
 import { makeRobust } from './pager/mail.ts'
 
-const mostListed: number = 20
+const maxListed: number = 20
 
 export interface RatedCertificate extends Certificate {
   readonly chain: Chain
@@ -63,7 +63,7 @@ export function judgeCertificates(cluster: Cluster): Finding {
   const [worst, ...others] = expiring
   if (worst !== undefined) {
     const more: string = others.length === 0 ? '' : ` (and ${others.length} more)`
-    const children = others.slice(0, mostListed).map(each => reportExpiring(each, cluster))
+    const children = others.slice(0, maxListed).map(each => reportExpiring(each, cluster))
     return { ...reportExpiring(worst, cluster, more), children }
   }
   const seen = new Set(rated.flatMap(({ service, website }) => (website ? [] : service)))

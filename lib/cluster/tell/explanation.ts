@@ -1,5 +1,5 @@
 import type { NonEmpty } from '@lvs/checks/core'
-import { type Folded, longestFirstLine } from '@lvs/plugin/text'
+import { type Folded, maxFirstLineLength } from '@lvs/plugin/text'
 import { findCutOff } from '#diagnose/cut-off.ts'
 import type { Details } from '#diagnose/details.ts'
 import { findDisagreement } from '#diagnose/health-checks.ts'
@@ -135,7 +135,7 @@ export function explainFault(fault: Fault, cluster: Cluster, details: Details, s
   )
   const maxLength: number = Math.min(
     usualRoom,
-    longestFirstLine - `${cluster.name.slice(0, 50)} is CRITICAL: `.length,
+    maxFirstLineLength - `${cluster.name.slice(0, 50)} is CRITICAL: `.length,
   )
   const arrange = (end: string): { line: string; body: Line[] } => {
     const { line, rest } = writeFirstLine(start, reason, [end], maxLength)

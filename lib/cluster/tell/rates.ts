@@ -3,7 +3,7 @@
 import {
   listPoolNames,
   listServing,
-  longestLookSeconds,
+  maxRunIntervalSeconds,
   type Pool,
   presentSeconds,
   type Server,
@@ -53,7 +53,7 @@ function measureSource(traffic: Traffic | undefined): Rates | undefined {
   const { age, seconds, requests: count, failed, ms }: Stretch = sumPresent(traffic)
   if (seconds === 0 || age >= presentSeconds) return undefined
   // Counters without a failure may reach back for weeks, and that mean is not the present rate.
-  const perSecond: number | undefined = seconds > longestLookSeconds ? undefined : round(count / seconds)
+  const perSecond: number | undefined = seconds > maxRunIntervalSeconds ? undefined : round(count / seconds)
   if (traffic.source === 'connections') return { unit: 'connection', count, seconds, perSecond }
   const hasRejected = traffic.rejected && true
   return {

@@ -6,7 +6,7 @@ import {
   type Candidate,
   type Cause,
   type Forwarded,
-  mostTrackers,
+  maxTrackers,
   plainProgram,
   refusals,
   type Tracker,
@@ -162,7 +162,7 @@ const standing = z.object({
   nopreempt: flag,
   preemptDelay: seconds.optional(),
   group: name.optional(),
-  trackers: z.array(tracker).max(mostTrackers),
+  trackers: z.array(tracker).max(maxTrackers),
   /** Its seconds count since the instance became MASTER. */
   notify: z
     .object({ keyword: id, program, starts: program.optional(), seconds: seconds.optional(), refusal })

@@ -11,7 +11,7 @@ import { flag, gap, type KeysOf, lenient, longText } from './fields.ts'
 /** A later agent may add keys and kinds. Any other change needs a new number. */
 export const bootFormat = 1
 
-export const mostFacts = 2_000
+export const maxFacts = 2_000
 
 const text = longText.transform(clean)
 /** These become parts of commands and of files. */
@@ -70,22 +70,22 @@ const fact = need.extend(fate.shape)
 export type BootFact = TypeOf<typeof fact>
 
 const answer = z.object({
-  facts: z.array(fact).max(mostFacts),
+  facts: z.array(fact).max(maxFacts),
   /** The facts of the kind `filter`. A monitoring host before 0.11.0 would report them as unknown. */
-  filter: lenient(z.array(fact).max(mostFacts)),
+  filter: lenient(z.array(fact).max(maxFacts)),
   gaps: z.array(gap).max(100),
   hasSystemd: z.boolean(),
   /** With reload_check_config, every mistake in keepalived.conf prevents the start. `insecure`: it has scripts, but no enable_script_security. */
   strict: z.enum(['yes', 'insecure']).optional().catch('yes'),
   /** Always empty. A monitoring host before 0.11.0 needs this key. */
-  entries: z.array(z.tuple([word, text])).max(mostFacts),
+  entries: z.array(z.tuple([word, text])).max(maxFacts),
 })
 export type BootAnswer = TypeOf<typeof answer>
 
 /** `unknown` counts the facts that this version does not understand. */
 export type HeardBoot = BootAnswer & { readonly unknown: number }
 
-const heard = answer.extend({ facts: z.array(lenient(fact)).max(mostFacts) })
+const heard = answer.extend({ facts: z.array(lenient(fact)).max(maxFacts) })
 
 /** Reads what answerBoot() has written on another host. Returns undefined for anything else. */
 export function readBootAnswer(output: string): Outcome<HeardBoot> | undefined {

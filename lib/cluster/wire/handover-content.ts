@@ -4,7 +4,7 @@ import { inflateSync } from 'node:zlib'
 import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
 import { names } from './fields.ts'
-import { mostMemoryBytes } from './memory.ts'
+import { maxMemoryBytes } from './memory.ts'
 import { sightingsSchema } from './sightings.ts'
 import { storedAnswersSchema } from './websites.ts'
 
@@ -21,7 +21,7 @@ export function unpackHandover(packed: string | undefined): HandoverContent {
   const nothing: HandoverContent = { sightings: [], answers: [], usedPools: [] }
   if (packed === undefined) return nothing
   try {
-    const json = inflateSync(Buffer.from(packed, 'base64url'), { maxOutputLength: mostMemoryBytes })
+    const json = inflateSync(Buffer.from(packed, 'base64url'), { maxOutputLength: maxMemoryBytes })
     return contentSchema.parse(JSON.parse(json.toString()))
   } catch {
     return nothing

@@ -4,7 +4,7 @@ import type { Kind } from '@lvs/plugin'
 import { clusterLimits } from '#core/limits.ts'
 import type { Finding } from '#rules/findings.ts'
 import type { HandoverContent } from './handover-content.ts'
-import { mostMemoryBytes } from './memory.ts'
+import { maxMemoryBytes } from './memory.ts'
 import type { Question, Sightings } from './sightings.ts'
 
 export const handoverLabel: string = 'for the next node: '
@@ -57,6 +57,6 @@ export function packHandover({ sightings, answers, usedPools }: HandoverContent)
       usedPools: usedPools.slice(0, size),
     })
     const packed: string = process.getBuiltinModule('node:zlib').deflateSync(json).toString('base64url')
-    if (packed.length <= clusterLimits.handover && Buffer.byteLength(json) <= mostMemoryBytes) return packed
+    if (packed.length <= clusterLimits.handover && Buffer.byteLength(json) <= maxMemoryBytes) return packed
   }
 }

@@ -12,7 +12,7 @@ export function weigh(level: State = 'OK'): number {
 }
 
 export function findWorst(levels: Iterable<State | undefined>): State {
-  return order[[...levels].reduce((most, each) => Math.max(most, weigh(each)), 0)] ?? 'OK'
+  return order[[...levels].reduce((max, each) => Math.max(max, weigh(each)), 0)] ?? 'OK'
 }
 
 export function toLevels(keys: readonly string[], level: State): Levels {

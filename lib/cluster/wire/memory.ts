@@ -64,7 +64,7 @@ export interface Previous {
 export const memoryLabel = 'for the next check: '
 
 const beforeMemory = new RegExp(`^(?:[^,]*,){${2 + alarmCount}}(?=${memoryLabel})`)
-export const mostMemoryBytes: number = 1_000_000
+export const maxMemoryBytes: number = 1_000_000
 
 export const receiptLabel: string = 'checked at '
 /** Nagios writes the end of a line as `\n`. The output contains no other backslash. */
@@ -129,7 +129,7 @@ export function readMemory(output: string): Memory | undefined {
   try {
     const json = process
       .getBuiltinModule('node:zlib')
-      .inflateSync(packed, { maxOutputLength: mostMemoryBytes })
+      .inflateSync(packed, { maxOutputLength: maxMemoryBytes })
     const [stamp, seen, seenState, state, told, ended, notices, isChanging, ...lost] = toList(
       JSON.parse(json.toString()),
     )

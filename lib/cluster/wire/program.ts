@@ -7,7 +7,7 @@ import {
   type Defect,
   defectKinds,
   maxCertificateFiles,
-  mostPages,
+  maxPages,
   type OwnProgram,
   observations,
   obstacles,
@@ -87,7 +87,7 @@ const access = z.object({
   protocol: z.enum(webProtocols).catch('tls'),
   usesProxyHeader: flag,
   obstacle: z.enum(obstacles).optional().catch('unknown'),
-  pages: z.array(z.object({ path: name, pool: name.optional() })).max(mostPages),
+  pages: z.array(z.object({ path: name, pool: name.optional() })).max(maxPages),
 } satisfies KeysOf<Access>)
 
 const website = z.object({

@@ -1,4 +1,4 @@
-import { mostReplicas, type Replication, replicationReasons, replicationStates } from '@lvs/checks/core'
+import { maxReplicas, type Replication, replicationReasons, replicationStates } from '@lvs/checks/core'
 import type { DatabaseResult } from '@lvs/checks/facts'
 import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
@@ -22,7 +22,7 @@ export const databaseSchema = z.object({
   replication: replicationSchema.optional(),
   replicas: z
     .array(replicationSchema.extend({ address: name }))
-    .max(mostReplicas)
+    .max(maxReplicas)
     .optional(),
   hidden: reason,
 } satisfies KeysOf<DatabaseResult>)

@@ -19,9 +19,9 @@ const format = 1
 /** Bytes. Two directors with the largest descriptions need about half of it. */
 export const savedLookLimit: number = 64_000_000
 /** Each object and each value costs far more memory than its characters. */
-const most = { objects: 1_000_000, values: 4_000_000, clusters: 200, directors: 100 }
+const max = { objects: 1_000_000, values: 4_000_000, clusters: 200, directors: 100 }
 /** A view shows each part on each director. A prediction plays each failure for all instances, and for all problems. */
-const mostPairs = { parts: 1_000_000, trackers: 1_000_000, problems: 50_000_000 }
+const maxPairs = { parts: 1_000_000, trackers: 1_000_000, problems: 50_000_000 }
 
 export interface SavedLook {
   readonly look: Snapshot
@@ -71,13 +71,13 @@ function adapt(schema: z.core.$ZodType): z.ZodType {
 const look = (adapt(lookSchema) as z.ZodType<Snapshot>).superRefine(
   ({ layout, views, sources = [], origins = [] }, context) => {
     const lists: readonly [path: string, names: readonly string[], longest?: number][] = [
-      ['layout.directors', namesOf(layout.directors), most.directors],
+      ['layout.directors', namesOf(layout.directors), max.directors],
       ['layout.realServers', namesOf(layout.realServers)],
       ['layout.vips', layout.vips],
       ['layout.services', layout.services.map(({ key }) => key)],
       ['views', views.map(({ host }) => host)],
-      ['sources', namesOf(sources), most.directors],
-      ['origins', origins.map(({ host }) => host), most.directors],
+      ['sources', namesOf(sources), max.directors],
+      ['origins', origins.map(({ host }) => host), max.directors],
     ]
     for (const [path, names, longest = Infinity] of lists) {
       const seen = new Set<string>()
@@ -92,7 +92,7 @@ const look = (adapt(lookSchema) as z.ZodType<Snapshot>).superRefine(
 
 const content = z.object({
   look,
-  others: list(look, most.clusters).optional(),
+  others: list(look, max.clusters).optional(),
   remarks: list(adapt(field.text) as z.ZodString, 100).optional(),
   since: field.seconds.optional(),
 })
@@ -156,12 +156,12 @@ function limitWork(saved: SavedLook): Outcome<SavedLook> {
     looks,
     ({ layout, reports }) => layout.realServers.length * sumOf(reports, each => each.problems.length),
   )
-  if (parts > mostPairs.parts)
-    return refuseSize(`${formatCount(mostPairs.parts)} pairs of a director and a part`)
-  if (trackers > mostPairs.trackers)
-    return refuseSize(`${formatCount(mostPairs.trackers)} pairs of a tracker and an instance`)
-  if (problems > mostPairs.problems)
-    return refuseSize(`${formatCount(mostPairs.problems)} pairs of a real server and a problem`)
+  if (parts > maxPairs.parts)
+    return refuseSize(`${formatCount(maxPairs.parts)} pairs of a director and a part`)
+  if (trackers > maxPairs.trackers)
+    return refuseSize(`${formatCount(maxPairs.trackers)} pairs of a tracker and an instance`)
+  if (problems > maxPairs.problems)
+    return refuseSize(`${formatCount(maxPairs.problems)} pairs of a real server and a problem`)
   return success(saved)
 }
 
@@ -192,8 +192,8 @@ function findExceeded(text: string): string | undefined {
     if (text[at] === ',') values++
     else if (text[at] === '{' || text[at] === '[') objects++
   }
-  if (objects > most.objects) return `${formatCount(most.objects)} objects`
-  return values > most.values ? `${formatCount(most.values)} values` : undefined
+  if (objects > max.objects) return `${formatCount(max.objects)} objects`
+  return values > max.values ? `${formatCount(max.values)} values` : undefined
 }
 
 /** The path of the first value that a schema has replaced or dropped. The lists of a configuration hide theirs from adapt(). */

@@ -4,7 +4,7 @@ import {
   failureKinds,
   maxPastStretches,
   maxSources,
-  mostStretches,
+  maxStretches,
   type PastStretch,
   type RequestFailure,
   type TrafficSample as Sample,
@@ -70,7 +70,7 @@ export const windowSchema = z.object({ ...stretchKeys, visitors })
 
 const traffic = z.object({
   source: z.enum(trafficSources),
-  stretches: z.array(stretch).max(mostStretches),
+  stretches: z.array(stretch).max(maxStretches),
   past: z.array(pastStretch).max(maxPastStretches).optional(),
   usual: z.object({ share: share.optional(), ms: amount.optional() } satisfies KeysOf<Usual>).optional(),
   lone: amount.optional(),

@@ -65,12 +65,12 @@ export function writeAnswer(
   })
   const programs = view?.programs?.map(each => (each.pools.length === 0 ? each : withoutTree(each)))
   const withoutTable = change({ kernel, counters: undefined, table: undefined, programs })
-  const brief = (most: number, longest: number) => ({
+  const brief = (max: number, longest: number) => ({
     ...withoutTable,
     reports: reports.map(each => ({
       ...each,
       problems: each.problems
-        .slice(0, most)
+        .slice(0, max)
         .map(one => ({ ...one, about: one.about && cutLists(one.about, longest) })),
       metrics: [],
     })),

@@ -7,7 +7,7 @@ export {
   fold,
   isAside,
   isContinuation,
-  longestFirstLine,
+  maxFirstLineLength,
   separateBrackets,
   splitSentences,
   tidy,

@@ -118,7 +118,7 @@ export const ruleState: Kind<{ readonly rule: string; readonly state: State }> =
 }
 
 const units: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3_600, d: 86_400 }
-const longest = 7 * 86_400
+const maxSeconds = 7 * 86_400
 
 /** A time in seconds from `90`, `90s`, `15m`, `1h` or `1d`; at most a week. */
 export const duration: Kind<number> = {
@@ -128,6 +128,6 @@ export const duration: Kind<number> = {
   parse: words => {
     const [, digits, unit = ''] = /^(\d{1,9})([smhd]?)$/.exec(words) ?? []
     const seconds = Number(digits) * (units[unit] ?? Number.NaN)
-    return seconds >= 1 && seconds <= longest ? seconds : undefined
+    return seconds >= 1 && seconds <= maxSeconds ? seconds : undefined
   },
 }

@@ -3,7 +3,7 @@
 import { shorten } from '../text/text.ts'
 
 /** The length of the first line of an alarm. A phone shows so many characters of a notification. */
-export const longestFirstLine: number = 160
+export const maxFirstLineLength: number = 160
 
 /** A text that is split into a first line and a rest. */
 export interface Folded {
@@ -13,8 +13,8 @@ export interface Folded {
 }
 
 /** A shorter clause is often only a subject. */
-const shortestClause: number = 45
-const longestText: number = 2_000
+const minClauseLength: number = 45
+const maxTextLength: number = 2_000
 
 /**
  * Fits a text into one line. The rest continues the wording of that line, and repeats nothing.
@@ -65,7 +65,7 @@ export function isAside(line: string): boolean {
 
 /** Splits a text at each full stop outside of quotes and brackets. */
 export function splitSentences(text: string): string[] {
-  const bounded: string = shorten(text, longestText)
+  const bounded: string = shorten(text, maxTextLength)
   const ends: number[] = findBreaks(bounded, /\. /g)
   return [-2, ...ends].map((end, at) => bounded.slice(end + 2, ends[at]))
 }
@@ -80,7 +80,7 @@ function cut(sentence: string, room: number): string {
     return [start, start.replace(/ \([^()]*\)$/, ''), removeBrackets(start)]
   })
   const isUsable = ({ length }: string): boolean =>
-    length <= room && length >= Math.min(shortestClause, room / 2, plain.length)
+    length <= room && length >= Math.min(minClauseLength, room / 2, plain.length)
   const start: string = plain.slice(0, room - 2)
   const [comma, blank] = [start.lastIndexOf(', '), start.lastIndexOf(' ')]
   const end: number = [comma, blank].find(each => each > room * 0.75) ?? room - 3
@@ -124,7 +124,7 @@ export function tidy(sentence: string): string {
 
 /** The `FILE:LINE:COLUMN` with which a sentence begins, if any. */
 export function findLeadingPlace(sentence: string): string | undefined {
-  return leadingPlace.exec(sentence.slice(0, longestText))?.[0]
+  return leadingPlace.exec(sentence.slice(0, maxTextLength))?.[0]
 }
 
 /** A place before a sentence, with or without a host: `web1:/etc/nginx/nginx.conf:5:1`. */

@@ -6,7 +6,7 @@ import { type Phrase, spell, spellBriefly } from '../result/phrase.ts'
 import { exitCodes, type State } from '../result/state.ts'
 import { formatSize } from '../text/numbers.ts'
 import { clean, count, shorten } from '../text/text.ts'
-import { addPlace, type Folded, fold, longestFirstLine, separateBrackets, tidy } from './fold.ts'
+import { addPlace, type Folded, fold, maxFirstLineLength, separateBrackets, tidy } from './fold.ts'
 import { showAction } from './show-command.ts'
 
 /** How to show a result. */
@@ -107,12 +107,12 @@ export function renderJson(
   }
   const omitted = facts === undefined ? [] : ['facts']
   let text = tryWith({}) ?? (facts === undefined ? undefined : tryWith({ facts: undefined, omitted }))
-  for (let most = 256; text === undefined; most = Math.floor(most * 0.75)) {
-    const perfdata = fitting(result.perfdata, most * 400)
+  for (let max = 256; text === undefined; max = Math.floor(max * 0.75)) {
+    const perfdata = fitting(result.perfdata, max * 400)
     const parts = [...omitted, ...(perfdata.length < result.perfdata.length ? ['perfdata'] : []), 'finding']
     text = tryWith({
       perfdata,
-      finding: prune(finding, { left: most }, most),
+      finding: prune(finding, { left: max }, max),
       facts: undefined,
       omitted: parts,
     })
@@ -185,7 +185,7 @@ function renderSentence(finding: Finding): string {
 
 /** The first line of an alarm is short. The tree of a group has the whole sentence anyway. */
 function foldSentence(finding: Finding, { service, isWhole }: Style): Folded {
-  const room: number = longestFirstLine - `${service} ${finding.state} - `.length
+  const room: number = maxFirstLineLength - `${service} ${finding.state} - `.length
   if (finding.state === 'OK' || isWhole) return { line: renderSentence(finding), rest: [] }
   const [worst, more] = findWorst(finding)
   const wordings: string[] = [describe(worst), describe(worst, spellBriefly)]

@@ -44,8 +44,8 @@ function related(word: string, candidates: readonly string[]): string[] {
     const others = partsOf(candidate)
     return parts.filter(part => isIn(part, others)).length
   })
-  const most = Math.max(...sharing.keys())
-  return most > 0 ? (sharing.get(most) ?? []) : []
+  const max = Math.max(...sharing.keys())
+  return max > 0 ? (sharing.get(max) ?? []) : []
 }
 
 function partsOf(word: string): string[] {

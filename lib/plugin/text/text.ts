@@ -54,14 +54,14 @@ export function count(number: number, noun: string, nouns = `${noun}s`): string 
 }
 
 /** `a, b, c, d, e and 7 more` */
-export function listSome(items: readonly string[], most = 5): string {
-  if (items.length <= most + 1) return items.join(', ')
-  return `${items.slice(0, most).join(', ')} and ${items.length - most} more`
+export function listSome(items: readonly string[], max = 5): string {
+  if (items.length <= max + 1) return items.join(', ')
+  return `${items.slice(0, max).join(', ')} and ${items.length - max} more`
 }
 
 /** Lists words in a sentence: `a`, `a and b`, `a, b and c`, `a, b, c, d, e and 7 more`. */
-export function joinWords(words: readonly string[], most = 5): string {
-  if (words.length < 2 || words.length > most + 1) return listSome(words, most)
+export function joinWords(words: readonly string[], max = 5): string {
+  if (words.length < 2 || words.length > max + 1) return listSome(words, max)
   return `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`
 }
 
@@ -71,8 +71,8 @@ export function plural(number: number, one: string, several: string): string {
 }
 
 /** `192.0.2.10 is`, `192.0.2.10 and 192.0.2.11 are` */
-export function withVerb(names: readonly string[], one = 'is', several = 'are', most = 5): string {
-  return `${joinWords(names, most)} ${plural(names.length, one, several)}`
+export function withVerb(names: readonly string[], one = 'is', several = 'are', max = 5): string {
+  return `${joinWords(names, max)} ${plural(names.length, one, several)}`
 }
 
 /** Capitalizes the first letter. */

@@ -247,7 +247,7 @@ test.each([
   ['calm', 200, 200, limits.proxyLog],
   ['failing', 200, 500, 1_400_000],
   ['flooded', 10_000, 500, limits.proxyLog + limits.requestLog],
-])('the check reads a bounded part of a %s log', async (_, rate, status, most) => {
+])('the check reads a bounded part of a %s log', async (_, rate, status, max) => {
   const seconds: string[] = Array.from({ length: Math.min(100, 60_000 / rate) }, (_, at) =>
     (writeLine(200, '/', { age: at + 1 }) + writeLine(status, '/', { age: at + 1 })).repeat(rate / 2),
   )
@@ -255,8 +255,8 @@ test.each([
   const disk: Disk = { files: { [usualLog]: seconds.reverse().join('') }, onRead: bytes => (read += bytes) }
   const [, failed, requests] = /(\d+) of (\d+)/.exec((await observe(inHttp(''), disk))[0] ?? '') ?? []
   expect([Number(failed) / Number(requests), Number(requests) % rate]).toEqual([status === 200 ? 0 : 0.5, 0])
-  expect(read).toBeGreaterThan(most / 2)
-  expect(read).toBeLessThanOrEqual(most * 1.1)
+  expect(read).toBeGreaterThan(max / 2)
+  expect(read).toBeLessThanOrEqual(max * 1.1)
 })
 
 test('a warning of PHP does not explain a 502', async () => {

@@ -20,10 +20,10 @@ const connection = { address: '192.0.2.11', port: 80, connectMs: 1 }
 const silent = failure('timeout', 'no answer within 5 s')
 
 /** Connections of the other director, before and after the health checks: the second time each real server has more. */
-const copies = [1, 3, 1, 3].map(most =>
+const copies = [1, 3, 1, 3].map(max =>
   ['0B', '0C', '0D', '0E']
     .flatMap(host =>
-      Array.from({ length: most }, (_, at) => `C0000264 C8${host.slice(1)}${at} C000020A 0050 C00002${host}`),
+      Array.from({ length: max }, (_, at) => `C0000264 C8${host.slice(1)}${at} C000020A 0050 C00002${host}`),
     )
     .map(each => `TCP ${each} 0050 ESTABLISHED SYNC       899\n`)
     .join(''),

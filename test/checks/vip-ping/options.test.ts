@@ -171,11 +171,11 @@ describe('the request to ping', () => {
 
   test('targets keep their order, and at most 50 are pinged at a time', async () => {
     const targets = Array.from({ length: 120 }, (_, at) => `vip${at}.example.com`)
-    let [now, most] = [0, 0]
+    let [now, max] = [0, 0]
     const probes: Probes = {
       ...probesThatAnswer(failure('missing', 'not asked for')),
       ping: async ({ target }) => {
-        most = Math.max(most, ++now)
+        max = Math.max(max, ++now)
         for (let turn = 0; turn <= target.length % 3; turn++) await new Promise(setImmediate)
         now--
         return success({ ...good, address: target })
@@ -189,7 +189,7 @@ describe('the request to ping', () => {
       deadline,
     )
     expect(facts.targets.map(each => each.target)).toEqual(targets)
-    expect(most).toBe(50)
+    expect(max).toBe(50)
     expect(JSON.parse(JSON.stringify(facts))).toEqual(facts)
   })
 })

@@ -8,7 +8,7 @@ export const demo: readonly string[] = [
 ]
 
 /** npm and the build print up to five lines before it. */
-const mostLines = 95
+const maxLines = 95
 
 /** Runs the demo of `npm start`, with or without a working ping. Returns its output. */
 export async function expectDemo(wrapper: readonly string[] = []): Promise<string> {
@@ -30,6 +30,6 @@ export async function expectDemo(wrapper: readonly string[] = []): Promise<strin
     'check_vip_conflict CRITICAL 2',
   ])
   expect(stdout).toMatch(/^shop is CRITICAL: .*web1 .*look here.*npm start -- status lb1 lb2 --ssh\n$/ms)
-  expect(stdout.match(/.{1,100}\n?|\n/g)?.length).toBeLessThanOrEqual(mostLines)
+  expect(stdout.match(/.{1,100}\n?|\n/g)?.length).toBeLessThanOrEqual(maxLines)
   return stdout
 }

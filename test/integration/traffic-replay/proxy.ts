@@ -123,9 +123,9 @@ export class Director {
       describeSpace: async () => success({ total: 1e9, available: 1e9 }),
       listFolder: async () => missing,
       store: makeStore(this.files),
-      readFileEnd: async (path: string, most: number) => {
+      readFileEnd: async (path: string, max: number) => {
         const { bytes, time } = this.#flushed
-        const offset = Math.max(0, bytes - most)
+        const offset = Math.max(0, bytes - max)
         const end = { bytes: this.#log.subarray(offset, bytes), offset, modified: this.#epoch + time }
         return path.endsWith('.log') ? success(end) : missing
       },

@@ -4,10 +4,10 @@ import fc from 'fast-check'
 export class Dice {
   private readonly numbers: number[] = fc.sample(fc.noBias(fc.nat()), 50_000)
 
-  between(least: number, most: number): number {
+  between(least: number, max: number): number {
     const number = this.numbers.pop()
     if (number === undefined) throw new Error('the test needs more random numbers')
-    return least + (number % (most - least + 1))
+    return least + (number % (max - least + 1))
   }
 
   pick<Item>(items: readonly Item[]): Item {

@@ -20,7 +20,7 @@ const usualBlock =
   /^(global_defs|vrrp_instance VI_WEB|virtual_server(_group| group) SECURE|virtual_server [\d.]+ (80|8080|8000|53)) \{\n.*?^\}\n/gms
 
 /** On a busy machine, a run finds more faults than the scene has. */
-const mostAttempts = 3
+const maxAttempts = 3
 
 const siteYaml = `cluster: shop
 monitoring: [${addressOf('m')}]
@@ -66,7 +66,7 @@ export async function playWallScene(): Promise<WallScene> {
       const { stdout } = await m.check(nice, [...rest, `${plugins}/lvs-checks`, ...status.split(' ')])
       const { facts, causes } = JSON.parse(stdout)
       if (causes.length === faults) return facts
-      if (attempt === mostAttempts)
+      if (attempt === maxAttempts)
         throw new Error(`expected ${faults} faults, but got: ${JSON.stringify(causes)}`)
     }
   }

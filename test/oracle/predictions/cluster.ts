@@ -3,7 +3,7 @@ import type { Random } from './random.ts'
 
 /** Each cluster has so many VRIDs, and so many VIPs on each network. */
 export const slots = 6
-export const mostClusters = 40
+export const maxClusters = 40
 
 export interface Cluster {
   readonly id: number

@@ -2,7 +2,7 @@
 import { randomInt } from 'node:crypto'
 import { readOptions } from '../../../scripts/options.ts'
 import { stayOffline } from '../../support/offline.ts'
-import { mostClusters } from './cluster.ts'
+import { maxClusters } from './cluster.ts'
 import { describeScore, playTrials } from './trials.ts'
 
 stayOffline()
@@ -22,7 +22,7 @@ if (!Number.isInteger(count) || count < 1 || !Number.isInteger(seed) || seed < 0
 
 console.log(`seed ${seed}`)
 const stages = 7
-const clusters = Math.min(mostClusters, Math.ceil(count / stages / 8))
+const clusters = Math.min(maxClusters, Math.ceil(count / stages / 8))
 const score = await playTrials({
   count,
   seed,

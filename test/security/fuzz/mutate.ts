@@ -10,7 +10,7 @@ export function makeChooser(seed: string): Choose {
 }
 
 /** Large enough that a quadratic algorithm needs seconds. */
-const longest = 200_000
+const maxLength = 200_000
 
 const numbers = ['0', '-1', '255', '65536', '4294967296', '9'.repeat(30), '1e9', '0x', '1.5', '']
 const characters = [...' \t\n\r\0"\'\\{}[]()<>|#!$@~*?:;,./=-%&a0', '\xff', '\xe2\x80\xae', '\x1b[2J']
@@ -49,7 +49,7 @@ function change(pattern: RegExp, by: Mutation): Mutation {
 }
 
 function timesFor(part: string, choose: Choose): number {
-  return Math.ceil(choose([20, 900, 900, longest / 2]) / Math.max(1, part.length)) + 1
+  return Math.ceil(choose([20, 900, 900, maxLength / 2]) / Math.max(1, part.length)) + 1
 }
 
 const repeat: Mutation = (part, choose) => part.repeat(timesFor(part, choose))
@@ -106,7 +106,7 @@ export function mutate(text: string, choose: Choose, other: string): string {
   for (let left = choose([1, 1, 2, 4]); left > 0; left--) {
     const mutation =
       /^[[{]/.test(changed) && choose([true, true, false]) ? change(/^.+$/gm, changeValue) : choose(mutations)
-    changed = mutation(changed, choose, other).slice(0, longest)
+    changed = mutation(changed, choose, other).slice(0, maxLength)
   }
   return changed
 }

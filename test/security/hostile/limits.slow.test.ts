@@ -19,13 +19,13 @@ test.each([
 ])(
   'the memory is enough for %i %s, but not for twice as many',
   { timeout: 180_000 },
-  async (most, _, make) => {
+  async (max, _, make) => {
     using folder = makeFolder()
     const isRefused = async (count: number) => {
       const argv = [folder.write('keepalived.conf', `${make(count)}\n`), '-t', '80']
       const { stdout, exitCode } = await runBinary('check_keepalived_config', argv, { seconds: 85 })
       return exitCode === 3 ? stdout.includes('too large') || stdout : false
     }
-    expect([await isRefused(most), await isRefused(2 * most)]).toEqual([false, true])
+    expect([await isRefused(max), await isRefused(2 * max)]).toEqual([false, true])
   },
 )

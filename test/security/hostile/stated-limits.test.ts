@@ -92,6 +92,6 @@ test.each<[string, number, (amount: number) => boolean | Promise<boolean>]>([
         model.replace('"last":"10.0.0.0"', `"last":"10.0.${(services - 1) >> 8}.${(services - 1) % 256}"`),
       ),
   ],
-])('%s: at most %i', async (_, most, accepts) => {
-  expect([await accepts(most), await accepts(most + 1)]).toEqual([true, false])
+])('%s: at most %i', async (_, max, accepts) => {
+  expect([await accepts(max), await accepts(max + 1)]).toEqual([true, false])
 })

@@ -16,7 +16,7 @@ interface Link extends Bind {
 
 export type Follow = (section: Section, bind: Bind, certified: readonly (readonly string[])[]) => Way
 
-const most = { depth: 3, links: 10, routes: 100, websites: 2_000 }
+const max = { depth: 3, links: 10, routes: 100, websites: 2_000 }
 
 /** Returns followRules() for frontends, with the websites and pools at the end of each chain. */
 export function followChains(
@@ -34,9 +34,9 @@ export function followChains(
       const link: Link | undefined = links.get(pool)
       if (link === undefined) continue
       if (
-        depth < most.depth &&
-        (known.has(`${pool}`) || known.size < most.links) &&
-        outer.websites.length <= most.websites
+        depth < max.depth &&
+        (known.has(`${pool}`) || known.size < max.links) &&
+        outer.websites.length <= max.websites
       )
         inner.set(
           pool,
@@ -47,7 +47,7 @@ export function followChains(
       else
         gaps.push({
           subject: `the websites of ${link.section.name}`,
-          reason: `its chain of frontends exceeds the limit of ${most.depth} levels, ${most.links} links or ${formatCount(most.websites)} websites`,
+          reason: `its chain of frontends exceeds the limit of ${max.depth} levels, ${max.links} links or ${formatCount(max.websites)} websites`,
         })
     }
     return {
@@ -85,14 +85,14 @@ function continueWebsite(website: Website, inner: ReadonlyMap<string | undefined
   const whole: Way | undefined =
     names.length === 0 && other === undefined && only?.path === undefined ? inner.get(only?.pool) : undefined
   if (whole !== undefined) return whole.websites
-  const continued = routes.slice(0, most.routes).flatMap((route): Route | Route[] => {
+  const continued = routes.slice(0, max.routes).flatMap((route): Route | Route[] => {
     const { websites } = inner.get(route.pool) ?? {}
     if (websites === undefined) return route
     const named = websites.filter(each => names.length === 0 || each.names.includes(names[0] ?? ''))
     return (named.length > 0 ? named : websites.filter(each => each.names.length === 0))
       .flatMap(each => each.routes)
-      .slice(0, most.routes)
+      .slice(0, max.routes)
       .map(({ path, pool }) => ({ path: route.path ?? path, pool }))
   })
-  return [{ ...website, routes: [...continued, ...routes.slice(most.routes)] }]
+  return [{ ...website, routes: [...continued, ...routes.slice(max.routes)] }]
 }

@@ -21,7 +21,7 @@ export const everything: Match = { names: [], isCertain: true }
 
 const ofName = /^(?:(?:req\.)?f?hdr(?:_(\w+))?\(host\)|(?:ssl_fc_sni|req[._]ssl_sni)(?:_(\w+))?)(?:,|$)/i
 const ofPath = /^(?:path|url)(?:_(\w+))?(?:,|$)/
-const mostAlternatives: number = 100
+const maxAlternatives: number = 100
 
 export function fetchesName(sample: string): boolean {
   return ofName.test(sample)
@@ -129,7 +129,7 @@ function readTest(
     return names.length === 0 ? other : [{ names: [...new Set(names)], isCertain }]
   }
   if (fetchesPath(sample) && values.length > 0)
-    return values.slice(0, mostAlternatives).map(path => ({ ...everything, path }))
+    return values.slice(0, maxAlternatives).map(path => ({ ...everything, path }))
   // This protocol renews certificates without HTTP.
   if (/ssl_(?:fc_)?alpn$/.test(sample) && values.join() === 'acme-tls/1')
     return [{ ...everything, path: acmePath }]
@@ -158,7 +158,7 @@ function joinNames(matches: readonly Match[]): Match[] {
   const names: string[] = [...new Set(named.flatMap(each => each.names))]
   return [
     ...(names.length > 0 ? [{ names, isCertain: named.some(each => each.isCertain) }] : []),
-    ...others.slice(0, mostAlternatives),
+    ...others.slice(0, maxAlternatives),
   ]
 }
 
@@ -170,7 +170,7 @@ function intersect(one: readonly Match[], other: readonly Match[]): Match[] {
       isCertain: first.isCertain && second.isCertain,
     })),
   )
-  return both.slice(0, mostAlternatives)
+  return both.slice(0, maxAlternatives)
 }
 
 /** The clients of a website never ask for the path of ACME, so its opposite holds for all of them. */

@@ -83,7 +83,7 @@ function isEnabled(section: Section): boolean {
 const ownAnswers = /^(?:error(?:files?|loc\d*)|http-error|http-request|tcp-request|redirect|stats|dispatch)$/
 
 /** Seconds. A longer time says nothing about a failover. */
-const longestNotice: number = 86_400
+const maxNoticeSeconds: number = 86_400
 
 /** What all servers of a pool have in common. */
 interface Shared {
@@ -140,7 +140,7 @@ function readPool(section: Section, detours: Detours): ConfiguredPool | [] {
     usesAllBackups: findOption('allbackups') && true,
     isPartial: isPartial || undefined,
     detours: detours.get(section.name),
-    noticeSeconds: slowest > 0 && slowest < longestNotice ? slowest : undefined,
+    noticeSeconds: slowest > 0 && slowest < maxNoticeSeconds ? slowest : undefined,
   }
 }
 

@@ -26,14 +26,14 @@ const options: ReadonlyMap<string | undefined, string> = new Map([
   ['httplog', httplog],
   ['httpslog', httplog],
 ])
-const mostFormats: number = 5
-const mostFields: number = 60
+const maxFormats: number = 5
+const maxFields: number = 60
 const maxFormatLength: number = 8_000
 
 export function readRequestLog(fronts: readonly Section[], all: readonly Section[]): RequestLog {
   const formats: string[] = [...new Set(fronts.flatMap(each => findFormat(inherit(each)) ?? []))]
   const isSafe: boolean =
-    formats.length <= mostFormats && formats.every(each => spellFormat(each).includes('(?<pool>'))
+    formats.length <= maxFormats && formats.every(each => spellFormat(each).includes('(?<pool>'))
   const filters = /^(?:dontlog-normal|log-separate-errors|set-log-level|sample)$/
   return {
     formats: isSafe ? formats : [],
@@ -74,7 +74,7 @@ function spellPattern(format: string): string {
     .replaceAll('"', '')
     .replace(/ +/g, ' ')
     .trim()
-    .split(/%(?:\{[^}]{0,20}\})?([A-Za-z]*)/, 2 * mostFields + 1)
+    .split(/%(?:\{[^}]{0,20}\})?([A-Za-z]*)/, 2 * maxFields + 1)
   const parts: string[] = [RegExp.escape(start)]
   const named = new Set<string>()
   const optional: string[] = []
@@ -112,7 +112,7 @@ const maxJsonLength: number = 16_384
 /** With +json, HAProxy only writes the fields with a name, and escapes each text. So a text of a client may come first. */
 function spellJsonPattern(format: string): string {
   const named = new Set<string>()
-  const fields = [...format.matchAll(namedField).take(mostFields)].map(([, key = '', name = '']) => {
+  const fields = [...format.matchAll(namedField).take(maxFields)].map(([, key = '', name = '']) => {
     const group = /^H(?:U|PO?)$/.test(name) ? 'path' : getOwn(groups, name)
     const start: string = `"${RegExp.escape(key)}": `
     if (group === undefined || named.has(group)) return { start, rest: jsonValue }

@@ -5,7 +5,7 @@ import { listFollowing } from './sections.ts'
 import { listHaproxySettings } from './settings.ts'
 import { listNameFiles } from './websites.ts'
 
-const mostLists: number = 100
+const maxLists: number = 100
 
 export const reader: ProxyReader = {
   readCommand: words => (words.includes('-c') ? undefined : { words, paths: listFollowing(words, '-f') }),
@@ -17,7 +17,7 @@ export const reader: ProxyReader = {
         texts.set(file, await files.read(file))
     const text: string = [...texts.values()].join('\n')
     const lists = new Map<string, string>()
-    for (const path of listNameFiles(text).slice(0, mostLists)) {
+    for (const path of listNameFiles(text).slice(0, maxLists)) {
       const list: string | undefined = await files.readList(path)
       if (list !== undefined) lists.set(path, list)
     }

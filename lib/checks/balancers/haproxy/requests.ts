@@ -14,7 +14,7 @@ import { findDenial, readLastMessages } from './log.ts'
 import { compileFormats, parseRequestLine } from './log-format.ts'
 
 /** The counters must have so many requests that have succeeded, to show that a filtered log has them too. */
-export const fewestServed: number = 20
+export const minServed: number = 20
 
 export const logName: string = 'the log of HAProxy'
 
@@ -135,5 +135,5 @@ function agreesWith(
 
 function hasAllServed(logged: number, { requests, failed }: Stretch, covered: number): boolean {
   const served: number = covered * (requests - failed)
-  return served >= fewestServed && logged >= 0.8 * served
+  return served >= minServed && logged >= 0.8 * served
 }

@@ -45,8 +45,8 @@ export function parseStatistics(text: string): HaproxyState | undefined {
   const drained: ReadonlySet<string> = findDrained(text.slice(0, start))
   const serverRows = new Map<string, Map<string, Row>>()
   const open = Number(/^CurrConns: (\d+)/m.exec(text)?.[1])
-  const most = Number(/^Maxconn: (\d+)/m.exec(text)?.[1])
-  if (most && open >= 0) usage.push({ scope: 'process', name: '', used: open, limit: most })
+  const max = Number(/^Maxconn: (\d+)/m.exec(text)?.[1])
+  if (max && open >= 0) usage.push({ scope: 'process', name: '', used: open, limit: max })
   for (const row of rows) {
     const cells: string[] = splitRow(row)
     const read = (name: string): string => cells[columns.get(name) ?? -1] ?? ''

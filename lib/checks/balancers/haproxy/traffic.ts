@@ -13,8 +13,8 @@ import { attachTraffic, keyOfAll, keyOfServer } from '../traffic/memory.ts'
 import { hasHarm, mayAlarm } from '../traffic/past.ts'
 import {
   courseSeconds,
-  fewestFailures,
-  longestLookSeconds,
+  maxRunIntervalSeconds,
+  minFailures,
   ownRequests,
   presentSeconds,
   slowMs,
@@ -25,11 +25,11 @@ import {
 import { measureStretch } from './counts.ts'
 import {
   agrees,
-  fewestServed,
   followLog,
   type Keys,
   type Log,
   logName,
+  minServed,
   readRequests,
   type Traffics,
 } from './requests.ts'
@@ -121,7 +121,7 @@ function listUnplaced({ pools, config }: WatchRequest, logged: Traffics): [strin
   const count = (key: string): number => sumStretches(logged.get(key)?.past ?? []).failed
   const unplaced: number = pools.reduce((left, { name }) => left - count(name), count(keyOfAll))
   const whole: Traffic | undefined = logged.get(keyOfAll)
-  return whole && unplaced >= fewestFailures && !config.requestLog?.isFiltered ? [[keyOfAll, whole]] : []
+  return whole && unplaced >= minFailures && !config.requestLog?.isFiltered ? [[keyOfAll, whole]] : []
 }
 
 /** Nothing shows what a filter has removed. */
@@ -166,9 +166,9 @@ function isBusy(traffic: Traffic): boolean {
   const { requests, seconds } = sumPresent(traffic)
   return (
     traffic.source === 'counters' &&
-    requests >= fewestServed &&
+    requests >= minServed &&
     requests >= seconds &&
-    seconds <= longestLookSeconds
+    seconds <= maxRunIntervalSeconds
   )
 }
 
@@ -182,7 +182,7 @@ function looksHarmed(traffic: Traffic | undefined): boolean {
 function hasUnseenFailures(whole: Counts | undefined, traffic: Traffic | undefined): boolean {
   const { seconds, failed } = sumStretches(traffic?.stretches ?? [])
   const all: number = whole === undefined ? 0 : countFailed(whole)
-  return seconds < presentSeconds / 2 && all >= fewestFailures && all > failed
+  return seconds < presentSeconds / 2 && all >= minFailures && all > failed
 }
 
 /** Our own requests are not marked in this log. So a few good ones must not pass for those of clients. */

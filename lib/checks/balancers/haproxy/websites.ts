@@ -4,7 +4,7 @@ import { formatCount } from '@lvs/plugin/text'
 import { groupAlike } from '#core/group-alike.ts'
 import { limits } from '#core/limits.ts'
 import { choosePages, type Entrance, isForAcme, type ListedWebsite, readPath } from '../proxy/proxy.ts'
-import { mostDetours, type Page, type Route } from '../tree.ts'
+import { maxDetours, type Page, type Route } from '../tree.ts'
 import { listCertificateFiles } from './access.ts'
 import {
   type Bind,
@@ -96,7 +96,7 @@ export function listDetours(fronts: readonly Section[]): Detours {
       const tested: string[] = [
         ...listTested(condition),
         ...condition.flatMap(word => acls.get(word.replace(/^!/, '')) ?? []),
-      ].slice(0, mostDetours)
+      ].slice(0, maxDetours)
       // If a rule only uses its pool while that works, the next rule gets the clients.
       const other: string | undefined = tested.includes(target) ? rules[at + 1]?.[0] : undefined
       const group: string[] = tested.length === 0 ? [] : [target, ...tested, ...(other ? [other] : [])]
@@ -105,7 +105,7 @@ export function listDetours(fronts: readonly Section[]): Detours {
           name,
           [...new Set([...(detours.get(name) ?? []), ...group])]
             .filter(each => each !== name)
-            .slice(0, mostDetours),
+            .slice(0, maxDetours),
         )
     }
   }
@@ -244,7 +244,7 @@ function dropUnreached(choices: readonly Choice[]): Choice[] {
 }
 
 /** The rules for a path that count for each website. */
-const mostSharedPaths: number = 20
+const maxSharedPaths: number = 20
 
 /**
  * @param mentioned these names are websites too, although no rule may choose a pool for them
@@ -269,7 +269,7 @@ function groupWebsites(
   const places = new Map(usual.map((each, at) => [each, at]))
   const forAllNames: Choice[] = usual
     .filter(({ names, path }) => names.length === 0 && readPath(path ?? '') !== undefined)
-    .slice(0, mostSharedPaths)
+    .slice(0, maxSharedPaths)
   const rest: Choice[] = usual.filter(isEverything)
   const describe = (names: readonly string[], same: readonly Choice[]): ListedWebsite => {
     // Until a rule takes all requests for these names, they go where all others go.

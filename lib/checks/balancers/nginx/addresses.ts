@@ -9,7 +9,7 @@ import type { ConfiguredPool, ListedServer } from '../proxy/proxy.ts'
 import { isPaused, splitAddress } from '../tree.ts'
 
 const resolveSeconds: number = 2
-const mostAddresses: number = 16
+const maxAddresses: number = 16
 
 /** The addresses with their port, by the name with its port. */
 export type Resolved = ReadonlyMap<string, readonly string[]>
@@ -33,7 +33,7 @@ export async function resolveServers(
   const soon: Deadline = withinSeconds(resolveSeconds, deadline)
   const entries = named.slice(0, limits.askedBackEnds).map(async ({ address, host, port }) => {
     const found = await probes.resolve(host, 4, soon)
-    const all: string[] = found.ok ? [...new Set(found.value)].toSorted().slice(0, mostAddresses) : []
+    const all: string[] = found.ok ? [...new Set(found.value)].toSorted().slice(0, maxAddresses) : []
     return [address, all.map(each => formatEndpoint(each, port))] as const
   })
   return new Map(await Promise.all(entries))

@@ -15,7 +15,7 @@ export interface ValueMap {
 export type ValueMaps = ReadonlyMap<string, ValueMap>
 
 /** Each website is compared with each of them. */
-const mostPatterns: number = 100
+const maxPatterns: number = 100
 
 export function readMaps(module: readonly Directive[]): ValueMaps {
   return new Map(select(module, 'map').map(each => [each.words[2] ?? '', readMap(each)]))
@@ -45,7 +45,7 @@ export function findMap(target: string, maps: ValueMaps): ValueMap | undefined {
  */
 export function expandTarget(target: string, name: string | undefined, maps: ValueMaps): string[] {
   const map: ValueMap | undefined = findMap(target, maps)
-  if (map === undefined || (map.isByName ? map.patterns.length : map.values.size) > mostPatterns)
+  if (map === undefined || (map.isByName ? map.patterns.length : map.values.size) > maxPatterns)
     return [target]
   const keys: string[] = map.isByName ? chooseKeys(map, name) : [...map.values.keys()]
   const values = new Set<string>(keys.flatMap(key => map.values.get(key) || []))

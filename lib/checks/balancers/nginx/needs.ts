@@ -9,7 +9,7 @@ const usualFolders = {
   proxy: ['/var/lib/nginx/proxy', '/var/lib/nginx/tmp', '/var/cache/nginx/proxy_temp'],
 } as const
 const usualConnections: number = 512
-const mostFolders: number = 20
+const maxFolders: number = 20
 
 export function listNeeds(top: readonly Directive[]): ProxyNeeds {
   const all: Directive[] = flatten(top)
@@ -22,7 +22,7 @@ export function listNeeds(top: readonly Directive[]): ProxyNeeds {
       ? paths
       : [],
   )
-  const cut = (paths: readonly string[]): string[] => [...new Set(paths)].slice(0, mostFolders)
+  const cut = (paths: readonly string[]): string[] => [...new Set(paths)].slice(0, maxFolders)
   return {
     temporary: cut([...usual, ...listPaths(/_temp_path$/)]),
     logs: cut(listPaths(/^(?:access|error)_log$/).map(path => posix.dirname(path))),

@@ -5,7 +5,7 @@ import { limits } from '#core/limits.ts'
 import { nameError } from '#parsers/foreign/errors.ts'
 import { advisePermissions } from '#probe/files/grant-access.ts'
 import { noteGap } from '#probe/gaps.ts'
-import { findFrequentError, type LoggedError, mostErrors } from '#probe/host/unit-log.ts'
+import { findFrequentError, type LoggedError, maxErrors } from '#probe/host/unit-log.ts'
 import type { Probes } from '#probe/probes.ts'
 import { connectToUnknown } from '../proxy/connect.ts'
 import { listDeclared } from '../proxy/declared.ts'
@@ -22,7 +22,7 @@ import { addTraffic } from './logs/traffic.ts'
 
 /** So many errors of one upstream within a minute are not an accident, if the others have none. */
 const manyErrors: number = 3
-const mostLogs: number = 5
+const maxLogs: number = 5
 /** nginx quotes the words of a client. It only quotes those of a server after "upstream sent". */
 const ofAnswer: RegExp = /^[^"]*(?:upstream sent [^"]*".*)?while reading response header/
 const ofConfiguration: RegExp =
@@ -78,7 +78,7 @@ function findMainError(
   const first: NginxError[] = own.filter(({ text }) => !/^[^,]*no live upstreams/.test(text))
   const mistakes: NginxError[] = recent.filter(({ text }) => ofConfiguration.test(text))
   const chosen: NginxError[] = [first, own].find(({ length }) => length > 0) ?? mistakes
-  const newest: NginxError[] = chosen.slice(-mostErrors).toReversed()
+  const newest: NginxError[] = chosen.slice(-maxErrors).toReversed()
   const declared = listDeclared(config)
   const error: LoggedError | undefined = findFrequentError(newest, now, declared)
   const upstreams = new Set(
@@ -87,14 +87,14 @@ function findMainError(
   const names: string[] = pools.flatMap(({ name, servers }) =>
     servers.some(each => upstreams.has(inLog(each))) ? name : [],
   )
-  return error && names.length > 0 ? { ...error, pools: names.slice(0, mostErrors) } : error
+  return error && names.length > 0 ? { ...error, pools: names.slice(0, maxErrors) } : error
 }
 
 /** The oldest first. Of many logs, it reads the first one, and those that have changed last. */
 export async function readErrors(paths: readonly string[], probes: Probes): Promise<NginxError[]> {
   const [main, ...others] = paths
   const chosen: string[] =
-    others.length < mostLogs ? [...paths] : [main ?? '', ...(await selectNewest(others, probes))]
+    others.length < maxLogs ? [...paths] : [main ?? '', ...(await selectNewest(others, probes))]
   const texts: string[] = await Promise.all(chosen.map(path => readErrorLog(path, probes)))
   return texts.flatMap(parseNginxErrors).toSorted((one, other) => one.time - other.time)
 }
@@ -120,7 +120,7 @@ async function selectNewest(paths: readonly string[], probes: Probes): Promise<s
   })
   return (await Promise.all(files))
     .toSorted((one, other) => other.modified - one.modified)
-    .slice(0, mostLogs - 1)
+    .slice(0, maxLogs - 1)
     .map(({ path }) => path)
 }
 

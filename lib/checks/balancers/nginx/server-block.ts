@@ -13,7 +13,7 @@ import {
   readHostName,
   readPath,
 } from '../proxy/proxy.ts'
-import { mostDetours, type Page, type Route, type Server } from '../tree.ts'
+import { maxDetours, type Page, type Route, type Server } from '../tree.ts'
 import { type Directive, flatten, select } from './directives.ts'
 import { expandTarget, findMap, type ValueMap, type ValueMaps } from './maps.ts'
 
@@ -123,7 +123,7 @@ function readNames(words: readonly string[]): string[] {
 }
 
 /** Names times locations. Beyond that, the check does not follow the maps of a server block. */
-const mostExpanded: number = 10_000
+const maxExpanded: number = 10_000
 
 /** Names whose requests get the same targets. */
 interface Group {
@@ -140,7 +140,7 @@ function groupByTargets(
   maps: ValueMaps,
 ): Group[] {
   const usesMap: boolean = passes.some(({ target }) => findMap(target, maps) !== undefined)
-  const isTooLarge: boolean = (1 + names.length + mapped.length) * passes.length > mostExpanded
+  const isTooLarge: boolean = (1 + names.length + mapped.length) * passes.length > maxExpanded
   if (!usesMap || isTooLarge)
     return (mapped.length === 0 ? [names] : [names, mapped]).map(each => ({ names: each, passes }))
   const expand = (name: string | undefined): Group['passes'] =>
@@ -185,7 +185,7 @@ function readWebsite(
     if (other === undefined || other.name === pool.name) return
     pools.set(pool.name, {
       ...known,
-      detours: [...new Set([...(known.detours ?? []), other.name])].slice(0, mostDetours),
+      detours: [...new Set([...(known.detours ?? []), other.name])].slice(0, maxDetours),
     })
   }
   const domains = new Set<string>(names.map(findDomain))

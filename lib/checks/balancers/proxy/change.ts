@@ -15,7 +15,7 @@ import type { LocatedConfig, ProxyConfig, RunningProxy } from './proxy.ts'
 import { formatTest } from './reload.ts'
 import { findProxies } from './running.ts'
 
-export const mostNeeds: number = 100
+export const maxNeeds: number = 100
 /** Milliseconds. The start of a process is only known so exactly. */
 const tolerance: number = 300
 /** Milliseconds in which a reload starts new workers. nginx tries for 2.5 s to open a port. */
@@ -41,7 +41,7 @@ export async function findEdit(
       if (!each.ok) return each.kind === 'missing' ? { modified: 0, type: 'missing' } : []
       return isNew(each.value.modified) ? each.value : []
     })
-  const [own, others] = [await listChanged(files), await listChanged(needs.slice(0, mostNeeds))]
+  const [own, others] = [await listChanged(files), await listChanged(needs.slice(0, maxNeeds))]
   if (own.length + others.length === 0) return undefined
   const hasNewEntry = async (): Promise<boolean> =>
     (await describe(listed)).some(each => !each.ok || isNew(each.value.entered))

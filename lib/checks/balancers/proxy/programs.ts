@@ -40,9 +40,9 @@ export interface OwnPort {
   readonly isScripted: boolean
 }
 
-const mostUnits: number = 5
+const maxUnits: number = 5
 /** The names of one website, the skipped pools, and the regular expressions. */
-const mostOfWebsite: number = 20
+const maxPerWebsite: number = 20
 
 /** The processes of the proxies, if these serve all ports. */
 export function listProxyProcesses(
@@ -150,7 +150,7 @@ async function gatherProxy(
     const names: string[] = [...new Set(reached.flatMap(each => each[key] ?? []))].filter(
       each => !leading.has(each),
     )
-    return names.length === 0 ? undefined : names.slice(0, mostOfWebsite)
+    return names.length === 0 ? undefined : names.slice(0, maxPerWebsite)
   }
   const patterns: string[] = [...new Set(reached.flatMap(({ namePatterns = [] }) => namePatterns))]
   const listServices = (frontend: string): string[] =>
@@ -171,7 +171,7 @@ async function gatherProxy(
     namePatterns:
       patterns.length === 0
         ? undefined
-        : patterns.slice(0, mostOfWebsite).map(each => shorten(clean(each), 80)),
+        : patterns.slice(0, maxPerWebsite).map(each => shorten(clean(each), 80)),
     isEdited: request.isEdited || (await hasEditedList(proxy, config, probes)) || undefined,
     certificateFiles: await examineCertificates(proxy, config, probes),
     sources: limitSources(sources),
@@ -213,8 +213,8 @@ function listWebsites(entrances: ReadonlyMap<string, readonly Entrance[]>): Webs
 
 /** A file may list hundreds of names for one pool. They count as several websites, so that none is lost. */
 function splitNames(names: readonly string[]): (readonly string[])[] {
-  const length: number = Math.max(1, Math.ceil(names.length / mostOfWebsite))
-  return Array.from({ length }, (_, at) => names.slice(at * mostOfWebsite, (at + 1) * mostOfWebsite))
+  const length: number = Math.max(1, Math.ceil(names.length / maxPerWebsite))
+  return Array.from({ length }, (_, at) => names.slice(at * maxPerWebsite, (at + 1) * maxPerWebsite))
 }
 
 /** A server of HAProxy without a port gets that of the client. */
@@ -264,7 +264,7 @@ async function gatherOthers(
     const [only, other] = new Set(listeners.flatMap(each => (each.port === port ? [each.unit] : [])))
     return other === undefined ? only : undefined
   })
-  const found = [...byUnit].slice(0, mostUnits).map(async ([unit, own]): Promise<ProgramFacts[]> => {
+  const found = [...byUnit].slice(0, maxUnits).map(async ([unit, own]): Promise<ProgramFacts[]> => {
     if (unit === undefined) return []
     const lines = await readUnitLog(unit, false, probes, deadline)
     const now: number = deadline.today()

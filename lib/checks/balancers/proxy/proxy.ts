@@ -12,7 +12,7 @@ import type { Probes } from '#probe/probes.ts'
 import type { NoteSource } from '../source.ts'
 import type { LoadedConfig } from '../traffic/pages/page.ts'
 import type { Traffic } from '../traffic/traffic.ts'
-import { type Access, mostPages, type Page, type Pool, type Server, type Website } from '../tree.ts'
+import { type Access, maxPages, type Page, type Pool, type Server, type Website } from '../tree.ts'
 import type { ProxyFiles } from './files.ts'
 
 /** The part of an adapter that runs on a director. */
@@ -274,7 +274,7 @@ export function choosePages(pages: readonly Page[]): Page[] {
   const { root = [], others = [] } = Object.groupBy(pages, ({ path }) => (path === '/' ? 'root' : 'others'))
   const usable: Page[] = others.filter(({ path, pool }) => pool !== undefined && readPath(path) !== undefined)
   const byPool = groupAlike([...root.slice(0, 1), ...usable], ({ pool }) => pool)
-  return byPool.map(([first]) => first).slice(0, mostPages)
+  return byPool.map(([first]) => first).slice(0, maxPages)
 }
 
 /** `*:80`, `:::80`, `[::1]:80`, `192.0.2.10:80-89`. A name counts as each address. undefined without a port. */

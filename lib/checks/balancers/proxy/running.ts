@@ -34,8 +34,8 @@ export interface FoundProxy extends RunningProxy {
   readonly others: readonly Family[]
 }
 
-const mostProxies: number = 10
-const mostFamilies: number = 20
+const maxProxies: number = 10
+const maxFamilies: number = 20
 const forksItself = /^(?:keepalived|sshd.*|cron|sudo|(?:ba|da)?sh|nrpe)$/
 const startsOthers = /^(?:crond?|sshd?|rc-local|keepalived.*|supervisord?|pacemaker)\.service$/
 
@@ -77,7 +77,7 @@ async function readProxies(probes: Probes, deadline: Deadline): Promise<Outcome<
     members: [master, ...listChildren(master)].map(({ pid }) => pid),
     started: boot + master.started * 1000,
   })
-  const chosen: Master[] = masters.slice(0, mostProxies)
+  const chosen: Master[] = masters.slice(0, maxProxies)
   for (const master of chosen) {
     const proxy = await readProxy(known.get(master.pid), master, listChildren(master), boot, probes)
     const others: Family[] = chosen.filter(each => each !== master).map(toFamily)
@@ -98,7 +98,7 @@ async function findRenamed(all: readonly Process[], probes: Probes): Promise<[pi
   const found: [number, Balancer][] = []
   for (const [master, workers] of [...Map.groupBy(all.filter(isWorker), ({ parent }) => parent)].slice(
     0,
-    mostFamilies,
+    maxFamilies,
   )) {
     const [title = ''] = await readCommandLine(master, probes)
     const balancer = balancers.find(

@@ -5,8 +5,8 @@ import type { Probes } from '#probe/probes.ts'
 import { continueTraffic, type Memory, recallTraffic } from './memory.ts'
 import {
   failureKinds,
-  fewestFailures,
-  longestLookSeconds,
+  maxRunIntervalSeconds,
+  minFailures,
   presentSeconds,
   type RequestFailure,
   roundSeconds,
@@ -91,12 +91,12 @@ export async function followCounters(
 
 /** The reading of the last look, or else the moment at which all counters were zero. */
 function findStart({ time = 0, own }: Memory<StoredReading>, now: Taken): Taken | undefined {
-  if (own?.run === now.run && now.time - time <= longestLookSeconds * 1000 && Array.isArray(own.counts))
+  if (own?.run === now.run && now.time - time <= maxRunIntervalSeconds * 1000 && Array.isArray(own.counts))
     return { run: own.run, counts: new Map(own.counts), time }
   if (now.seconds === undefined) return undefined
   // Without any failure, a long time shows as much as a short one.
   const isClean: boolean = now.counts.values().every(each => countFailed(each) === 0)
-  if (now.seconds > longestLookSeconds && !isClean) return undefined
+  if (now.seconds > maxRunIntervalSeconds && !isClean) return undefined
   const counts = new Map([...now.counts.keys()].map(key => [key, nothing]))
   return { run: now.run, counts, time: now.time - now.seconds * 1000 }
 }
@@ -118,10 +118,8 @@ function needsMore(
     const recent = kept?.stretches.filter(({ age }) => age + (last.time - time) / 1000 < presentSeconds) ?? []
     const sum: Stretch = sumStretches([...listStretches(key, taken), ...recent])
     // A short stretch has few failures, even during a fault.
-    const fewest: number = sum.seconds < 2 ? 1 : fewestFailures - 2
-    return (
-      sum.failed >= fewest && shareOf(sum) >= Math.max(leastShare, 2 * (kept?.usual?.share ?? assumedShare))
-    )
+    const min: number = sum.seconds < 2 ? 1 : minFailures - 2
+    return sum.failed >= min && shareOf(sum) >= Math.max(leastShare, 2 * (kept?.usual?.share ?? assumedShare))
   })
 }
 

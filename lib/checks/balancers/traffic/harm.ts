@@ -3,9 +3,9 @@
 import { evidence, weighMore } from './chance.ts'
 import { hasEnded, type OpenFault } from './repair.ts'
 import {
-  fewestFailures,
   maxHarmAge,
   medianShare,
+  minFailures,
   type PastStretch,
   presentSeconds,
   type Sample,
@@ -48,7 +48,7 @@ export function findHarm(traffic: Traffic, expectation: Expectation): Harm | und
   if (newest === undefined || newest.age >= (newest.visitors ? maxHarmAge : presentSeconds)) return undefined
   const isOfMedian: boolean = slow !== undefined && !countsWaits(past, slow.minMs)
   const limit: number = isOfMedian ? medianShare : expectation.limit
-  const minFailed: number = slow && isOfMedian ? slow.minRequests : fewestFailures
+  const minFailed: number = slow && isOfMedian ? slow.minRequests : minFailures
   const healthy: number = expectation.limit * healthyPart
   const usual: number = slow ? 0 : 1.25 * (traffic.usual?.share ?? 0)
   const expected: number = Math.min(0.9, Math.max(expectation.share ?? 0, healthy, usual))
@@ -79,7 +79,7 @@ export function findHarm(traffic: Traffic, expectation: Expectation): Harm | und
   const lasted: number = Math.max(...courses, Number(slow?.minMs) < slowMs ? Math.round(proof.seconds) : 0)
   const harmed: Window[] = all.slice(0, windows.indexOf(shown) + 1).filter(({ failed }) => failed > 0)
   // One fault may follow another.
-  const enough: number = listWindows(harmed).findIndex(({ failed }) => failed >= 2 * fewestFailures)
+  const enough: number = listWindows(harmed).findIndex(({ failed }) => failed >= 2 * minFailures)
   const { failure } = sumStretches(enough < 0 ? harmed : harmed.slice(0, enough + 1))
   return {
     ...shown,
@@ -111,7 +111,7 @@ export function weighLimit(window: Window, limit: number): number {
 }
 
 export function hasReached(window: Window, limit: number): boolean {
-  return window.failed >= fewestFailures && weighLimit(window, limit) >= evidence.ofCritical
+  return window.failed >= minFailures && weighLimit(window, limit) >= evidence.ofCritical
 }
 
 /** Returns the window of the last minute that has clearly reached a limit. Otherwise more failures before it could lower the state. */

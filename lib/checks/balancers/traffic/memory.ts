@@ -9,9 +9,9 @@ import { calmStretches, continuePast, mayAlarm, shortenPast, sumPast } from './p
 import {
   countIdle,
   courseSeconds,
-  fewestFailures,
   maxPastStretches,
-  mostStretches,
+  maxStretches,
+  minFailures,
   type PastStretch,
   roundSeconds,
   type Stretch,
@@ -65,7 +65,7 @@ export interface Memory<Own> {
 /** The usual values follow a change within about so many seconds. */
 const learningSeconds: number = 1_800
 /** The requests that a look needs to change them. */
-const fewestToLearn: number = 50
+const minToLearn: number = 50
 
 /** Several network namespaces may share a store. Returns undefined if ours is unknown. */
 export async function openOfNamespace<Content>(
@@ -144,7 +144,7 @@ function followPast(
 ): Stretch[] | undefined {
   if (source !== 'counters' && source !== 'connections') return undefined
   const past: Stretch[] = continuePast(fresh, earlier?.past ?? earlier?.stretches, pause)
-  return source === 'counters' || sumStretches(past).failed >= fewestFailures ? past : undefined
+  return source === 'counters' || sumStretches(past).failed >= minFailures ? past : undefined
 }
 
 function addEarlier(fresh: readonly Stretch[], earlier: readonly Stretch[], pause: number): Stretch[] {
@@ -152,14 +152,14 @@ function addEarlier(fresh: readonly Stretch[], earlier: readonly Stretch[], paus
   const older: Stretch[] = earlier
     .map(each => ({ ...each, age: roundSeconds(each.age + pause) }))
     .filter(each => each.age > age + seconds - 0.5 && each.age < courseSeconds)
-  return shortenPast([...fresh, ...older], mostStretches)
+  return shortenPast([...fresh, ...older], maxStretches)
 }
 
 /** No limit could make a fault of it. */
 function isCalm({ stretches }: Kept): boolean {
   const { failed, denied = 0 } = sumStretches(stretches)
-  const hasFailures: boolean = failed >= fewestFailures && stretches.some(each => shareOf(each) >= 0.005)
-  return !hasFailures && denied < fewestFailures && stretches.every(({ ms = 0 }) => ms < slowMs)
+  const hasFailures: boolean = failed >= minFailures && stretches.some(each => shareOf(each) >= 0.005)
+  return !hasFailures && denied < minFailures && stretches.every(({ ms = 0 }) => ms < slowMs)
 }
 
 /** About the last minute. It still shows whether the clients have stopped coming. */
@@ -187,10 +187,10 @@ function joinCalm(all: readonly Stretch[]): Stretch[] {
 function learn({ stretches, past = [], usual }: Kept, pause: number): Usual | undefined {
   const present: Stretch = sumPresent({ stretches })
   if (shareOf(present) >= usualLimit) return usual
-  if (present.requests < fewestToLearn) {
+  if (present.requests < minToLearn) {
     // Thin traffic never has enough requests in one minute.
     const { timed = 0, ms } = sumPast(usual?.ms === undefined ? past : [])
-    return timed < fewestFailures ? usual : { ...usual, ms }
+    return timed < minFailures ? usual : { ...usual, ms }
   }
   const weight: number = Math.min(0.2, pause / learningSeconds)
   const follow = (old: number | undefined, now: number): number =>

@@ -2,10 +2,10 @@
 import {
   courseSeconds,
   cutStretch,
-  fewestFailures,
   maxHarmAge,
   maxPastSeconds,
-  mostStretches,
+  maxStretches,
+  minFailures,
   type PastStretch,
   roundSeconds,
   type Stretch,
@@ -75,12 +75,12 @@ export function continuePast(
     if (each.requests > 0) all.push(each)
     requests += each.requests
   }
-  return shortenPast(all, all.some(hasHarm) ? mostStretches : calmStretches)
+  return shortenPast(all, all.some(hasHarm) ? maxStretches : calmStretches)
 }
 
 /** Whether a limit could open an alarm for it. Otherwise a few stretches are enough, to end one. */
 export function mayAlarm(past: readonly PastStretch[] = []): boolean {
   const { failed, late = 0 } = sumStretches(past)
-  const hasEnough: boolean = failed + late >= fewestFailures || past.some(({ ms = 0 }) => ms >= slowMs)
+  const hasEnough: boolean = failed + late >= minFailures || past.some(({ ms = 0 }) => ms >= slowMs)
   return hasEnough && past.some(each => hasHarm(each) && each.age < maxHarmAge)
 }

@@ -2,8 +2,8 @@
 import { evidence, weighLess } from './chance.ts'
 import {
   courseSeconds,
-  fewestFailures,
   maxHarmAge,
+  minFailures,
   ownRequests,
   type Sample,
   shareOf,
@@ -60,7 +60,7 @@ export function isRepaired(
   const weigh = (window: Window): number => {
     // A calm past has long stretches, which may begin before the harm.
     const newPart: number = Math.min(1, (lastSeen - window.age) / Math.max(1, window.seconds))
-    if (newPart < 1 && window.failed >= Math.min(fewestFailures, proof.failed / 2)) return 0
+    if (newPart < 1 && window.failed >= Math.min(minFailures, proof.failed / 2)) return 0
     return newPart * weighRepair(window, proof, rateFault(proof), countUntouched(window, proof))
   }
   const isLongEnough = ({ age, seconds, requests }: Window): boolean => {

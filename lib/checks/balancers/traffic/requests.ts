@@ -101,7 +101,7 @@ function hasUsualAnswers(requests: readonly LoggedRequest[]): boolean {
 
 /** The log may reach back for hours. Within so much time, scanners get as many 4xx as a lost page causes in minutes. */
 function withoutOldDenials(requests: readonly LoggedRequest[]): LoggedRequest[] {
-  const newest: number = requests.reduce((most, { time }) => Math.max(most, time), 0)
+  const newest: number = requests.reduce((max, { time }) => Math.max(max, time), 0)
   return requests.filter(
     ({ status = 0, time }) => status < 400 || newest - time <= courseSeconds * 1000 + minSlotMs,
   )

@@ -7,8 +7,8 @@ import { shareResults } from './share-results.ts'
 import {
   borders,
   courseSeconds,
-  fewestFailures,
   findFrequent,
+  minFailures,
   type PastStretch,
   presentSeconds,
   roundSeconds,
@@ -91,7 +91,7 @@ function summarizeSubject(
 /** Whether all failures of the last minutes belong to one or two visitors, such as a crawler. */
 function hasLoneFailures(past: readonly PastStretch[] = []): boolean {
   const { failed, visitors } = sumPast(past.filter(({ age }) => age < courseSeconds))
-  return failed >= fewestFailures && !visitors?.main?.failed && !visitors?.equal
+  return failed >= minFailures && !visitors?.main?.failed && !visitors?.equal
 }
 
 /** Returns the share of the requests for pages that used to be quick, since the first of them. */
@@ -100,7 +100,7 @@ function measureSlowShare(
   slowed: ReadonlySet<LoggedRequest>,
 ): number | undefined {
   const late: LoggedRequest[] = slowed.size === 0 ? [] : requests.filter(each => slowed.has(each))
-  if (late.length < fewestFailures) return undefined
+  if (late.length < minFailures) return undefined
   const since: number = late.reduce((least, { time }) => Math.min(least, time), Number.POSITIVE_INFINITY)
   const share: number = late.length / requests.filter(({ time }) => time >= since).length
   return share >= usualLimit ? share : undefined

@@ -110,14 +110,14 @@ export const freshSeconds: number = 10
 /** The stretches reach back so many seconds. */
 export const courseSeconds: number = 300
 /** Seconds. An older look says little about the present. */
-export const longestLookSeconds: number = 660
-export const mostStretches: number = 24
+export const maxRunIntervalSeconds: number = 660
+export const maxStretches: number = 24
 export const maxPastStretches: number = 48
 export const maxPastSeconds: number = 7 * 86_400
 /** Seconds. Older harm opens no alarm, although it may add to newer harm. */
 export const maxHarmAge: number = 3_600
 /** Fewer failures prove nothing. */
-export const fewestFailures: number = 5
+export const minFailures: number = 5
 /** The default limit for the share of failed requests. */
 export const usualLimit: number = 0.05
 /** The limit for the share of slow answers, if only the usual time counts. */
@@ -134,7 +134,7 @@ export function shareOf({ requests, failed }: Sample): number {
 /** Of stretches that follow each other, or of several subjects at the same time. */
 export function sumStretches(all: readonly Stretch[]): Stretch {
   const age: number = all.reduce((least, each) => Math.min(least, each.age), all[0]?.age ?? 0)
-  const begin: number = all.reduce((most, each) => Math.max(most, each.age + each.seconds), age)
+  const begin: number = all.reduce((max, each) => Math.max(max, each.age + each.seconds), age)
   return {
     age,
     seconds: roundSeconds(begin - age),

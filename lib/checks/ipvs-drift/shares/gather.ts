@@ -13,8 +13,8 @@ import { countConnections, findSkew, type Skew } from './skew.ts'
 
 /** Milliseconds in which the check counts new connections. */
 const watching = 2_000
-const mostSkews = 20
-const mostFiles = 100
+const maxSkews = 20
+const maxFiles = 100
 /** Images and packages give their files a time in 1970. */
 const earliest = Date.UTC(2000, 0)
 
@@ -32,7 +32,7 @@ export async function gatherShares(
   const skews = services
     .flatMap(drift => findSkew(drift) ?? [])
     .filter(({ cause }) => cause === 'unknown' || cause === 'persistence_granularity')
-    .slice(0, mostSkews)
+    .slice(0, maxSkews)
   const fileAges = await readFileAges(services, probes, deadline)
   const observed = skews.length === 0 ? [] : await observe(skews, read, pid, probes, deadline)
   return fileAges.length + observed.length === 0 ? undefined : { fileAges, observed }
@@ -44,7 +44,7 @@ async function readFileAges(
   deadline: Deadline,
 ): Promise<ShareFacts['fileAges']> {
   const drained = listServers(services).filter(({ pair }) => pair.status === 'drained')
-  const paths = [...new Set(drained.map(({ pair }) => pair.expected.real.mark.file))].slice(0, mostFiles)
+  const paths = [...new Set(drained.map(({ pair }) => pair.expected.real.mark.file))].slice(0, maxFiles)
   const ages = paths.map(async path => {
     const file = await probes.describeFile(path)
     if (!file.ok || file.value.modified < earliest) return []

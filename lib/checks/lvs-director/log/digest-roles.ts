@@ -30,7 +30,7 @@ export function digestRoles(
     })
   }
   const histories = followRoles(lines, intervals)
-  const most = Math.max(10, Math.floor(keptSteps / histories.size))
+  const max = Math.max(10, Math.floor(keptSteps / histories.size))
   for (const [instance, { steps }] of histories)
     if (steps.at(-1)?.to === 'stopped') found.getOrInsert(instance, { instance, last: undefined, changes: 0 })
   return [...found.values()].map(each => {
@@ -39,7 +39,7 @@ export function digestRoles(
     const last = steps.findLast(({ to }) => to !== undefined)
     return {
       ...each,
-      steps: recent.slice(-most),
+      steps: recent.slice(-max),
       ...(last?.to === 'MASTER' && last.cause.kind === 'start' && { isFirstMaster: true as const }),
       idle: findIdle(steps),
       priority: priority !== undefined && priority.time >= started - slack ? priority : undefined,

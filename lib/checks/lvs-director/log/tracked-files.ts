@@ -9,9 +9,9 @@ import type { InstanceLog, LogFacts, TrackedFile } from './facts.ts'
 
 type Asking = Pick<Probes, 'readFileStart' | 'describeFile'>
 
-const mostFiles = 50
+const maxFiles = 50
 /** keepalived reads no more. */
-const mostBytes = 128
+const maxBytes = 128
 /** A file that lowers the priority by so much causes the FAULT state. */
 const faultOffset = -254
 /** Milliseconds: the log is exact to a second. */
@@ -26,7 +26,7 @@ export async function addTrackedFiles(
   const trackersOf = new Map(instances.map(({ name, candidate }) => [name, candidate?.trackers ?? []]))
   const lasting = [...(log.lasting ?? [])]
   const completed: InstanceLog[] = []
-  let left = mostFiles
+  let left = maxFiles
   for (const each of log.instances) {
     const isTouched = each.last?.to === 'FAULT' || each.priority !== undefined || each.steps?.some(isUnlogged)
     const trackers = (isTouched ? (trackersOf.get(each.instance) ?? []) : [])
@@ -48,7 +48,7 @@ async function readTracked(
 ): Promise<TrackedFile[]> {
   if (path?.startsWith('/') !== true) return []
   const [content, about] = await Promise.all([
-    probes.readFileStart(path, mostBytes),
+    probes.readFileStart(path, maxBytes),
     probes.describeFile(path),
   ])
   if (!content.ok || !about.ok) return []

@@ -73,12 +73,12 @@ async function findOwners(
 /** Connects once to each of the first `most` endpoints. */
 export async function tryPorts(
   endpoints: readonly { readonly host: string; readonly port: number }[],
-  most: number,
+  max: number,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Record<string, PortAnswer>> {
   const byName = new Map(endpoints.map(({ host, port }) => [formatEndpoint(host, port), { host, port }]))
-  const answers = [...byName].slice(0, most).map(async ([name, target]) => {
+  const answers = [...byName].slice(0, max).map(async ([name, target]) => {
     const outcome = await probes.tcp({ target }, deadline)
     return [name, outcome.ok ? 'answers' : outcome.kind === 'refused' ? 'refuses' : 'no answer'] as const
   })

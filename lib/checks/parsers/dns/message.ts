@@ -30,8 +30,8 @@ export interface DnsResponse {
 const headerBytes: number = 12
 const soaType: number = 6
 /** The name of each record may lead through thousands of pointers, and its data may be a list of thousands of types. */
-const mostRecords: number = 100
-const mostBytes: number = 16_384
+const maxRecords: number = 100
+const maxBytes: number = 16_384
 
 /** By their numbers. */
 const rcodes = 'NOERROR FORMERR SERVFAIL NXDOMAIN NOTIMP REFUSED YXDOMAIN YXRRSET NXRRSET NOTAUTH NOTZONE'
@@ -79,7 +79,7 @@ export function readResponse(message: Buffer, question: DnsQuestion): DnsRespons
     const [start = 0, ...ends] = findEnds(message)
     if ((ends.at(-1) ?? start) > message.length) return undefined
     const total: number = message.readUInt16BE(6)
-    const read: number[] = ends.slice(0, Math.min(total, mostRecords)).filter(end => end <= mostBytes)
+    const read: number[] = ends.slice(0, Math.min(total, maxRecords)).filter(end => end <= maxBytes)
     const { answers = [] } = decode(keepRecords(message, read.length))
     // The library ignores the length of most records.
     if (decode.bytes !== (read.at(-1) ?? start)) return undefined
@@ -103,7 +103,7 @@ function isSameName(one: string, other: string): boolean {
 
 /** A copy whose header announces only the first records. */
 function keepRecords(message: Buffer, count: number): Buffer {
-  const copy: Buffer = Buffer.from(message.subarray(0, count === 0 ? 512 : mostBytes)).fill(0, 6, headerBytes)
+  const copy: Buffer = Buffer.from(message.subarray(0, count === 0 ? 512 : maxBytes)).fill(0, 6, headerBytes)
   copy.writeUInt16BE(count, 6)
   return copy
 }

@@ -5,7 +5,7 @@ import {
   type Downstream,
   follows,
   leastLagBytes,
-  mostReplicas,
+  maxReplicas,
   patience,
   type Replication,
 } from '#core/replication.ts'
@@ -51,7 +51,7 @@ SELECT (SELECT count(*) FROM clients) AS connections,
 
 /** A logical replica has a database, and is a client. */
 export const replicasQuery: string = `SELECT host(r.client_addr) AS address, r.state, round(extract(epoch FROM flush_lag)) AS lag
-FROM pg_stat_replication r JOIN pg_stat_activity a USING (pid) WHERE a.datid IS NULL LIMIT ${mostReplicas}`
+FROM pg_stat_replication r JOIN pg_stat_activity a USING (pid) WHERE a.datid IS NULL LIMIT ${maxReplicas}`
 
 /** @param replicas undefined for a replica */
 export function readPostgresqlCondition(row: Row, replicas: readonly Row[] | undefined): Condition {
@@ -66,7 +66,7 @@ export function readPostgresqlCondition(row: Row, replicas: readonly Row[] | und
   return {
     ...common,
     ...readCommits(row),
-    replicas: isHidden ? 'no privilege' : replicas.slice(0, mostReplicas).map(readReplica),
+    replicas: isHidden ? 'no privilege' : replicas.slice(0, maxReplicas).map(readReplica),
   }
 }
 

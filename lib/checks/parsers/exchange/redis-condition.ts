@@ -1,6 +1,6 @@
 /** The sections of INFO. A forbidden CONFIG would leave an entry in the ACL log. */
 import { parseAddress } from '#core/address.ts'
-import { type Downstream, follows, mostReplicas, patience, type Replication } from '#core/replication.ts'
+import { type Downstream, follows, maxReplicas, patience, type Replication } from '#core/replication.ts'
 import { type Condition, isNearLimit, readAmount, readSeconds, readUsage, type Usage } from './condition.ts'
 
 export type Info = ReadonlyMap<string, string>
@@ -76,7 +76,7 @@ function readLink(info: Info): Replication {
 
 /** Of `slave0:ip=192.0.2.22,port=6379,state=online,offset=42,lag=0`. */
 function listReplicas(info: Info): Downstream[] {
-  const lines = [...info].filter(([key]) => /^slave\d+$/.test(key)).slice(0, mostReplicas)
+  const lines = [...info].filter(([key]) => /^slave\d+$/.test(key)).slice(0, maxReplicas)
   return lines.map(([, line]): Downstream => {
     const find = (key: string): string => new RegExp(`(?:^|,)${key}=([^,]*)`).exec(line)?.[1] ?? ''
     const address: string = parseAddress(find('ip'))?.text ?? ''

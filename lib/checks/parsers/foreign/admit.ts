@@ -11,7 +11,7 @@ import { httpReasons, plainWords } from './known.ts'
 /** Stands for the parts that stay on their host. */
 export const withheld: string = '…'
 
-const longest = { read: 1_000, shown: 160 }
+const maxLength = { read: 1_000, shown: 160 }
 const separator: RegExp = /^[ :;,.-]{0,4}$|^ (?:in|for|to|from|at) $/
 const pairs: readonly string[] = ['()', '[]', "''", '""']
 
@@ -28,7 +28,7 @@ export function admit(
   isOwnWord?: (word: string) => boolean,
   declared?: ReadonlySet<string>,
 ): string {
-  const line: string = text.slice(0, longest.read).trim().replace(/\s+/g, ' ')
+  const line: string = text.slice(0, maxLength.read).trim().replace(/\s+/g, ' ')
   if (line === '') return ''
   let [shown, at, isBeginning] = ['', 0, true]
   const addBetween = (end: number): void => {
@@ -42,13 +42,13 @@ export function admit(
     if (index < at) continue
     const around: number =
       index > at && pairs.includes(`${line[index - 1]}${line[index + piece.length]}`) ? 1 : 0
-    if (shown.length + piece.length > longest.shown) break
+    if (shown.length + piece.length > maxLength.shown) break
     addBetween(index - around)
     at = index + piece.length + around
     shown += line.slice(index - around, at)
   }
   addBetween(line.length)
-  return shorten(shown.replace(/^[ :;,.-]*(?:\u2026 | )|[ :;,.-]+$/g, ''), 2 * longest.shown) || withheld
+  return shorten(shown.replace(/^[ :;,.-]*(?:\u2026 | )|[ :;,.-]+$/g, ''), 2 * maxLength.shown) || withheld
 }
 
 /** The parts of a line that may be shown. They may overlap. A name alone explains no error. */

@@ -28,7 +28,7 @@ interface Pipeline {
   readonly isCaptured: boolean
 }
 
-const longestCommand = 300
+const maxCommandLength = 300
 const ending = '(?: -(?:s |-signal[ =])?(?:2|9|15|(?:SIG)?(?:INT|TERM|KILL)|[xqfw]))*'
 const daemon: string = String.raw`(?:/\S*/)?keepalived`
 const pidFile: string = String.raw`\S*/keepalived\.pid`
@@ -75,7 +75,7 @@ function expandVariables(pipelines: readonly Pipeline[], text: string): string[]
   const expand = (line: string): string =>
     line
       .replace(/\$(?:(\w+)|\{(\w+)\})/g, (whole, bare, braced) => values.get(bare ?? braced) ?? whole)
-      .slice(0, longestCommand)
+      .slice(0, maxCommandLength)
   for (const [, name = '', value = ''] of text.matchAll(/^[ \t]*(?:local |readonly )?(\w+)=(.*)/gm))
     values.set(name, values.has(name) ? undefined : expand(value.replace(/["']/g, '').trim()))
   // A bar within a command is a part of a quoted text.
@@ -118,7 +118,7 @@ function* listPipelines(statement: Statement | undefined, outer?: number): Gener
   if (!('parts' in statement) || statement.parts[0]?.is !== 'command') return
   const commands: string[] = statement.parts.map(part => {
     const words: string = part.is === 'command' ? part.words.join(' ') : ''
-    const [program = '', ...rest] = splitWords(words.slice(0, longestCommand))
+    const [program = '', ...rest] = splitWords(words.slice(0, maxCommandLength))
     return [baseName(program), ...rest].join(' ')
   })
   yield { commands, line: outer ?? statement.parts[0].line, isCaptured: outer !== undefined }

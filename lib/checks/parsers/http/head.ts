@@ -18,7 +18,7 @@ export type Framing = number | 'chunks' | 'close'
 export const token = /^[!#$%&'*+.^_`|~\w-]+$/
 export const fieldValue = /^[\t\x20-\x7e\x80-\xff]*$/
 
-const longestReason = 1_000
+const maxReasonLength = 1_000
 
 /** Removes blanks and the byte order mark of an editor, even an incomplete one. */
 export function skipPreamble(text: string): string {
@@ -31,7 +31,7 @@ export function readStatusLine(line: string, flaws: Set<Flaw>): Head | undefined
   if (parts === null) return undefined
   if (!/^HTTP\/1\.[01] \d{3}(?: |$)/.test(line)) flaws.add('status-line')
   const [{ length }, version, status] = parts
-  const reason = Buffer.from(line.slice(length, length + longestReason), 'latin1')
+  const reason = Buffer.from(line.slice(length, length + maxReasonLength), 'latin1')
   return { status: Number(status), statusLine: `HTTP/${version} ${status} ${reason}`.trimEnd(), headers: [] }
 }
 

@@ -1,6 +1,6 @@
 import type { Mark } from '#core/mark.ts'
 
-export const mostTrackers = 30
+export const maxTrackers = 30
 /** Only such a word is shown as the program of a script. Arguments and variables may contain secrets. */
 export const plainProgram = /^[\w./+-]{1,200}$/
 

@@ -255,8 +255,8 @@ const syncDaemon = z.object({
   port: port.optional(),
 })
 
-const most = { services: 20_000, members: 100_000 }
-export const tooManyServices = `it has more than ${most.services} services, or ${most.members} real servers in them`
+const max = { services: 20_000, members: 100_000 }
+export const tooManyServices = `it has more than ${max.services} services, or ${max.members} real servers in them`
 
 export const configurationSchema = z.object({
   global: z.object({
@@ -291,5 +291,5 @@ function isWithinLimits(blocks: readonly DescribedVirtualServer[]): boolean {
       members += size * realServers.length
     }
   }
-  return services <= most.services && members <= most.members
+  return services <= max.services && members <= max.members
 }

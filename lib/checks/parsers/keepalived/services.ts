@@ -27,7 +27,7 @@ export function* servicesOf({ targets, protocol }: Fronts): Generator<Service> {
 }
 
 /** The checks look at so many services. A range may contain millions. */
-const mostServices = 20_000
+const maxServices = 20_000
 
 /**
  * The VIPs of a director without VRRP: the addresses of its virtual servers. Those of firewall marks are unknown.
@@ -41,7 +41,7 @@ export function listVipsWithoutVrrp({
   | string[]
   | undefined {
   if (instances.length > 0 || mayHideInstances || virtualServers.length === 0) return undefined
-  const services = virtualServers.values().flatMap(servicesOf).take(mostServices)
+  const services = virtualServers.values().flatMap(servicesOf).take(maxServices)
   return [...new Set(services.flatMap(each => (each.kind === 'address' ? [each.address] : [])))]
 }
 

@@ -1,7 +1,7 @@
 import { isNewer } from '../keepalived/version.ts'
 import type { JudgedConfig } from './complaints.ts'
 import type { LogLine, VrrpState } from './event.ts'
-import { type Bundle, longestPause } from './group-lines.ts'
+import { type Bundle, maxPauseMs } from './group-lines.ts'
 import { ofInstance } from './instance-line.ts'
 import { findReloads } from './reloads.ts'
 import { findTransitions } from './transitions.ts'
@@ -85,7 +85,7 @@ function isSilent(
   if (time === undefined) return false
   const interval = intervals?.get(instance) ?? 1
   const usual = (typeof lasts === 'number' ? lasts : adverts * interval) * 1000 + slack
-  if (pause > usual) return now - time > Math.min(longestPause, 3 * pause)
+  if (pause > usual) return now - time > Math.min(maxPauseMs, 3 * pause)
   return now - time > (eased === true ? easedAdverts * interval * 1000 + slack : usual)
 }
 

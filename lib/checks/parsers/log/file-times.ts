@@ -15,7 +15,7 @@ const minute = 60_000
 const hour = 60 * minute
 const day = 24 * hour
 const zoneStep = 15 * minute
-const mostDifference = 26 * hour
+const maxDifference = 26 * hour
 const writeTime = 2_000
 
 /**
@@ -26,7 +26,7 @@ export function findOtherZone(file: FileTimes, clock: LogClock): LogClock | unde
   const { created, modified, begins, ends } = file
   if (created === undefined || ends === undefined) return undefined
   const shift = Math.round((modified - ends) / zoneStep) * zoneStep
-  if (shift === 0 || Math.abs(shift) > mostDifference || Math.abs(modified - ends - shift) > writeTime)
+  if (shift === 0 || Math.abs(shift) > maxDifference || Math.abs(modified - ends - shift) > writeTime)
     return undefined
   // A copy or an export is written at once, long after its lines were logged. But `cp -p` keeps the time of the original.
   const isKept = modified < created - 1_000
@@ -53,7 +53,7 @@ export function correctYears(
 ): ParsedText {
   const { created = Infinity, modified } = file
   const correct = (time: number | undefined, next: number): number | undefined => {
-    if (time === undefined || time <= next + mostDifference || time > now + day) return time
+    if (time === undefined || time <= next + maxDifference || time > now + day) return time
     const date = new Date(time)
     const earlier = date.setUTCFullYear(date.getUTCFullYear() - 1)
     return earlier < created - day ? time : correct(earlier, next)

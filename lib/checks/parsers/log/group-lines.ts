@@ -28,10 +28,10 @@ export interface Bundle extends TroubleMatch {
 }
 
 /** A trouble that is logged while it lasts is a new one if it comes back after a longer time. */
-export const longestPause = 900_000
+export const maxPauseMs = 900_000
 
 /** After so many different lines, a repeated one may be counted twice. */
-const mostSeen = 500
+const maxSeen = 500
 
 export function subjectOf({ kind, groups }: TroubleMatch): string {
   return kind.subject === undefined ? (groups[0] ?? '') : kind.subject(...groups)
@@ -42,7 +42,7 @@ export function addLine(known: Bundle | undefined, match: TroubleMatch, { time }
   const { kind, groups, sender } = match
   const passed = time === undefined || known?.time === undefined ? 0 : time - known.time
   const isRepeated = kind.lasts !== undefined && kind.lasts !== 'until ended'
-  if (known === undefined || (isRepeated && passed > longestPause)) {
+  if (known === undefined || (isRepeated && passed > maxPauseMs)) {
     const seen = new Set([kind.identity?.(...groups) ?? []].flat())
     return { ...match, subject: subjectOf(match), count: 1, seen, since: time, time, pause: 0 }
   }
@@ -57,7 +57,7 @@ export function addLine(known: Bundle | undefined, match: TroubleMatch, { time }
     sender: sender ?? known.sender,
     count: known.count + (isNew ? 1 : 0),
     seen:
-      isNew && identity !== undefined && known.seen.size < mostSeen
+      isNew && identity !== undefined && known.seen.size < maxSeen
         ? new Set([...known.seen, identity])
         : known.seen,
     time: time ?? known.time,

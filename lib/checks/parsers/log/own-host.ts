@@ -7,7 +7,7 @@ export interface HostSigns {
   readonly pids: readonly number[]
 }
 
-const mostAliases = 10
+const maxAliases = 10
 
 /** Whether the lines name more than one host: the log is a central one, or the host was renamed. */
 export function hasSeveralHosts(lines: readonly LogLine[]): boolean {
@@ -25,7 +25,7 @@ export function selectOwnHost(lines: readonly LogLine[], signs: HostSigns): read
   if (own === undefined) return isInterleaved(names) ? undefined : lines
   // Clones often have equal process ids. But unlike a renamed host, they log at the same time.
   const isAlias = (name: string) => !isInterleaved(names.filter(each => each === own || each === name))
-  const kept = new Set([undefined, own, ...[...withOwnProcess].slice(0, mostAliases).filter(isAlias)])
+  const kept = new Set([undefined, own, ...[...withOwnProcess].slice(0, maxAliases).filter(isAlias)])
   return lines.filter((_, at) => kept.has(names[at]))
 }
 

@@ -4,7 +4,7 @@ import { readTag } from './formats/entry.ts'
 import { readJournalValue } from './formats/fields.ts'
 import { withoutConsoleStamp } from './formats/stamp.ts'
 import { isLossNotice } from './lost-lines.ts'
-import { longestText, withoutEchoes } from './parse-text.ts'
+import { maxTextLength, withoutEchoes } from './parse-text.ts'
 
 /** The fields that parseJournal reads. */
 export const journalFields = 'MESSAGE,PRIORITY,SYSLOG_IDENTIFIER,SYSLOG_PID,_PID,_TRANSPORT,UNIT'
@@ -65,7 +65,7 @@ function readLine(fields: Fields): LogLine | undefined {
     pid: readNumber(fields.SYSLOG_PID) ?? readNumber(fields._PID),
     ...readTag(String(fields.SYSLOG_IDENTIFIER)),
     priority: isPrinted ? undefined : readNumber(fields.PRIORITY),
-    text: withoutConsoleStamp(text).slice(0, longestText).trimEnd(),
+    text: withoutConsoleStamp(text).slice(0, maxTextLength).trimEnd(),
   }
 }
 

@@ -35,12 +35,12 @@ export interface Unclear {
 }
 
 /** Longer lines are cut: no known message is longer. */
-export const longestText = 2000
+export const maxTextLength = 2000
 
 const uptime = /^\[ {0,10}\d{1,10}\.\d{1,9}\] /
-const mostRepeats = 10_000
+const maxRepeats = 10_000
 /** No log of 16 MiB has more entries. A row without a time costs as much as several entries. */
-const mostEffort = 500_000
+const maxEffort = 500_000
 const undatedEffort = 5
 
 /**
@@ -88,11 +88,11 @@ function collect(
   /** Lines from before the clock was set back, and the first possible time after each of them. */
   const corrected = new Map<LogLine, number | undefined>()
   let ahead: LogLine[] = []
-  let spare = mostRepeats
+  let spare = maxRepeats
   let effort = 0
   for (const { raw, entry } of rows) {
     effort += entry === undefined ? undatedEffort : 1
-    if (effort > mostEffort) {
+    if (effort > maxEffort) {
       unclear = { count: (unclear?.count ?? 0) + 1, until: undefined }
       break
     }
@@ -189,7 +189,7 @@ function makeLine(
     pid: source === 'systemd' ? 1 : pid,
     priority,
     ...readTag(tag),
-    text: message.slice(0, longestText).trimEnd(),
+    text: message.slice(0, maxTextLength).trimEnd(),
   }
 }
 

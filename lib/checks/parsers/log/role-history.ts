@@ -51,9 +51,9 @@ const atOnce = 1_500
 /** Milliseconds that the other director may wait before it uses a changed priority. */
 const preemptDelay = 60_000
 /** Only a forged log has more. */
-const mostInstances = 2_000
+const maxInstances = 2_000
 /** Each start, stop or stall concerns all instances. Only so many of the newest ones count. */
-const mostOfProcess = 200
+const maxPerProcess = 200
 
 /**
  * The changes of role of each instance, and what came before each of them.
@@ -67,7 +67,7 @@ export function followRoles(
   const common = new Map<SignKind, Seen>()
   const readTransition = followTransitions()
   const follow = (name: string): Followed | undefined =>
-    instances.size < mostInstances
+    instances.size < maxInstances
       ? instances.getOrInsertComputed(name, () => ({ steps: [], at: -1, signs: new Map() }))
       : instances.get(name)
   const intervalOf = (name: string): number => (intervals.get(name) ?? 1) * 1000
@@ -75,7 +75,7 @@ export function followRoles(
   for (const name of intervals.keys()) follow(name)
   const signs = lines.map(readSign)
   const counted = new Set(
-    signs.filter(each => each && ofProcess.includes(each.cause.kind)).slice(-mostOfProcess),
+    signs.filter(each => each && ofProcess.includes(each.cause.kind)).slice(-maxPerProcess),
   )
   let latest: Step | undefined
   for (const [at, line] of lines.entries()) {

@@ -35,7 +35,7 @@ const plainReasons: Readonly<Record<string, string>> = {
 
 /** Milliseconds. keepalived removes a real server as soon as its health check has failed. */
 const atOnce = 1_500
-const mostServers = 10_000
+const maxServers = 10_000
 
 /** Real servers that keepalived added to its table or removed from it. */
 export function findServerChanges(lines: readonly LogLine[]): readonly ServerChange[] {
@@ -53,7 +53,7 @@ export function findServerChanges(lines: readonly LogLine[]): readonly ServerCha
       return [{ isRemoval, server: name, virtualServer: virtualServer.trim(), ...(cause && { cause }) }]
     }
     const { server: of, check, why, how } = readFailure(text) ?? {}
-    if (failed.size >= mostServers) failed.clear()
+    if (failed.size >= maxServers) failed.clear()
     if (of !== undefined) failed.set(of, { time, check, why: why ?? how ?? recent(of)?.why })
     return []
   })

@@ -42,7 +42,7 @@ const refusing: readonly (readonly [Refusal, RegExp])[] = [
 const relevant = /[Ss]cript|Quorum|effective|exec-ing/
 
 /** Only a forged log has more names. */
-const mostNames = 500
+const maxNames = 500
 
 /** @param started start of keepalived, in milliseconds since the epoch */
 export function followTracking(lines: readonly LogLine[], started: number): TrackingLog {
@@ -55,7 +55,7 @@ export function followTracking(lines: readonly LogLine[], started: number): Trac
     name: string | undefined,
     entry: (name: string) => Entry,
   ) => {
-    if (name !== undefined && (known.size < mostNames || known.has(name)))
+    if (name !== undefined && (known.size < maxNames || known.has(name)))
       known.set(name, { ...known.get(name), ...entry(name) })
   }
   for (const line of lines) {

@@ -70,8 +70,8 @@ const harmless =
 
 /** emerg, alert, crit and err of syslog(3). */
 const errorPriority = 3
-const mostBundles = 200
-const mostTexts = 1_000
+const maxBundles = 200
+const maxTexts = 1_000
 const lookAhead = 20
 
 /**
@@ -93,7 +93,7 @@ export function findTroubles(
     if (!isConfirmed(match.kind, lines, at)) continue
     const key = `${match.kind.id} ${subjectOf(match)}`
     const known = bundles.get(key)
-    if (known !== undefined || bundles.size < mostBundles) bundles.set(key, addLine(known, match, line))
+    if (known !== undefined || bundles.size < maxBundles) bundles.set(key, addLine(known, match, line))
   }
   const all = [...bundles.values()]
   const courseOf = followCourse(lines, present)
@@ -139,7 +139,7 @@ export function listOutbreaks(lines: readonly LogLine[]): readonly Trouble[] {
     const known = open.get(key)
     const lasts = known !== undefined && (line.time ?? 0) - (known.time ?? 0) <= sameOutbreak
     const bundle = addLine(lasts ? known : undefined, match, line)
-    if (known === undefined && open.size >= mostBundles) open.clear()
+    if (known === undefined && open.size >= maxBundles) open.clear()
     open.set(key, bundle)
     const needed = match.kind.atLeast ?? 1
     if (bundle.count === needed && !(lasts && known.count === needed)) found.push(describe(bundle))
@@ -153,7 +153,7 @@ function rememberMatches(config: JudgedConfig | undefined): (line: LogLine) => T
   return line => {
     const key = `${line.source} ${line.child} ${line.priority} ${line.text}`
     const match = found.has(key) ? found.get(key) : findKind(line)
-    if (found.size < mostTexts) found.set(key, match)
+    if (found.size < maxTexts) found.set(key, match)
     return match?.kind.isComplaint && config && isHarmlessComplaint(line, config) ? undefined : match
   }
 }

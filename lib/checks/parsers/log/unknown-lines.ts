@@ -25,8 +25,8 @@ const routine = new RegExp(
 const leastLines = 20
 /** A start or a reload logs many equal lines, but at once. */
 const leastSeconds = 10
-const mostWordings = 1_000
-const mostShown = 3
+const maxWordings = 1_000
+const maxShown = 3
 
 /** The most frequent ones first. Lines that differ only in numbers and addresses are the same message. */
 export function findRepeatedLines(lines: readonly LogLine[]): readonly RepeatedLine[] {
@@ -34,7 +34,7 @@ export function findRepeatedLines(lines: readonly LogLine[]): readonly RepeatedL
   for (const line of lines) {
     if (line.source !== 'keepalived' || line.time === undefined) continue
     const key = line.text.slice(0, 200).replace(/\b[\da-f]{1,16}\b|\d+/gi, '0')
-    if (messages.size < mostWordings || messages.has(key)) messages.getOrInsert(key, []).push(line)
+    if (messages.size < maxWordings || messages.has(key)) messages.getOrInsert(key, []).push(line)
   }
   const repeated = [...messages.values()].flatMap(same => {
     const last = same.at(-1)
@@ -43,7 +43,7 @@ export function findRepeatedLines(lines: readonly LogLine[]): readonly RepeatedL
     if (seconds.size < leastSeconds || isKnownLine(last) || isPartOfReloads(seconds, lines)) return []
     return { text: admitOfKeepalived(last.text), count: same.length, time: last.time }
   })
-  return repeated.toSorted((one, other) => other.count - one.count).slice(0, mostShown)
+  return repeated.toSorted((one, other) => other.count - one.count).slice(0, maxShown)
 }
 
 /** Some sites reload keepalived every minute, and each failover logs the same lines. */

@@ -5,7 +5,7 @@ import { quote } from '@lvs/plugin/text'
 import { type Failure, failure } from '../outcome.ts'
 import { listParents } from './folder.ts'
 
-const mostLinks: number = 40
+const maxLinks: number = 40
 
 /** A look reads a hundred of these files of the kernel. No user can put a link on the way to them. */
 const withoutLinks: RegExp =
@@ -47,7 +47,7 @@ export function followLinksOfRoot(
       real = next
       continue
     }
-    if (!belongsToRoot || ++links > mostLinks) return undefined
+    if (!belongsToRoot || ++links > maxLinks) return undefined
     const target: string = readlinkSync(next)
     names.unshift(...target.split('/'))
     if (target.startsWith('/')) real = '/'

@@ -43,7 +43,7 @@ export interface Changeable {
 }
 
 const firstLineLimit = 256
-const mostLinks = 40
+const maxLinks = 40
 
 /** Describes a file; follows links. If this user cannot see the file, the failure is `denied`, not `missing`. */
 export function describeFile(path: string): Outcome<FileFacts> {
@@ -97,7 +97,7 @@ function traceOnHost(absolute: string): Trace {
     const link: string | undefined = about.isSymbolicLink() ? readlinkSync(next) : undefined
     if (link !== undefined) links++
     // A link of /proc may lead to something that has no path, such as a namespace.
-    if (link === undefined || !existsSync(resolve(target, link)) || links > mostLinks) {
+    if (link === undefined || !existsSync(resolve(target, link)) || links > maxLinks) {
       target = next
       places.set(next, link === undefined ? about : statSync(next))
     } else {

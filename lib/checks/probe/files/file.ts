@@ -59,18 +59,12 @@ export function withFile<T>(
 const scratch = Buffer.allocUnsafe(65_536)
 
 /** Reads to the end, not up to the size: files in /proc have the size 0. */
-function readUpTo(descriptor: number, most: number, piece: number): Buffer {
+function readUpTo(descriptor: number, max: number, piece: number): Buffer {
   let buffer = scratch
   let size = 0
-  while (size < most) {
-    if (size === buffer.length) buffer = Buffer.concat([buffer], Math.min(most, 2 * size))
-    const length = readSync(
-      descriptor,
-      buffer,
-      size,
-      Math.min(piece, buffer.length - size, most - size),
-      null,
-    )
+  while (size < max) {
+    if (size === buffer.length) buffer = Buffer.concat([buffer], Math.min(max, 2 * size))
+    const length = readSync(descriptor, buffer, size, Math.min(piece, buffer.length - size, max - size), null)
     if (length === 0) break
     size += length
   }

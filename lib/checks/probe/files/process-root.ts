@@ -60,7 +60,7 @@ interface Followed {
   readonly places: ReadonlyMap<string, string>
 }
 
-const mostLinks = 40
+const maxLinks = 40
 
 export function followInRoot(root: string, path: string, end: End = 'target'): Followed {
   const isOpen = mayEnter(root)
@@ -75,7 +75,7 @@ export function followInRoot(root: string, path: string, end: End = 'target'): F
     if (outer === undefined && !mountsOf(root).own.some(({ place }) => isWithin(place, next)))
       throw makeError('EACCES')
     if (outer !== undefined && (names.length > 0 || end === 'target') && lstatSync(outer).isSymbolicLink()) {
-      if (++links > mostLinks) throw makeError('ELOOP')
+      if (++links > maxLinks) throw makeError('ELOOP')
       const target = readlinkSync(outer)
       names.unshift(...target.split('/').filter(Boolean))
       if (target.startsWith('/')) inner = '/'

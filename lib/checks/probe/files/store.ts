@@ -174,7 +174,7 @@ export function readStored(
 }
 
 /** Our own stores are far smaller. */
-const mostFiles = 100_000
+const maxFiles = 100_000
 
 export function listStored(
   prefix: string,
@@ -184,7 +184,7 @@ export function listStored(
   const sizes = new Map<string, number>()
   const add = (place: Place, path: string): void => {
     const names: string[] = readdirSync(path).filter(name => name.startsWith(prefix) && isValidName(name))
-    for (const name of names.slice(0, mostFiles)) {
+    for (const name of names.slice(0, maxFiles)) {
       const about = lstatSync(`${path}/${name}`, { throwIfNoEntry: false })
       // With the empty files, so that the caller can remove them.
       if (about?.isFile() && about.uid === place.owner)

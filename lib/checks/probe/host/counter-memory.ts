@@ -29,7 +29,7 @@ type Stored = readonly [name: string, value: number, steps: readonly Step[]]
 
 /** A rise counts as long as errors in the log do by default. */
 const ofKernel: Place = { name: 'counters', keptMs: 900_000 }
-const mostSteps = 100
+const maxSteps = 100
 
 /** The counters that have risen lately. The first run finds none, and neither does the first one after a reboot. */
 export async function findRises(
@@ -55,7 +55,7 @@ export async function findRises(
   let next = [...counters].map(([name, value]): Stored => {
     const [, last = value, steps = []] = before.get(name) ?? []
     const all: readonly Step[] = value > last ? [...steps, [value - last, savedAt, now]] : steps
-    return [name, value, all.filter(isRecent).slice(-mostSteps)]
+    return [name, value, all.filter(isRecent).slice(-maxSteps)]
   })
   if (next.some(([, , steps]) => steps.length > 0)) {
     const uptime = await readUptime(probes)

@@ -14,7 +14,7 @@ import type { Probes } from '../probes.ts'
 import type { LogPlace } from './log-older.ts'
 import { type LogPiece, readPiece } from './log-piece.ts'
 import { hasKeepalivedLines } from './log-request.ts'
-import { listRotated, mostRotations } from './log-rotation.ts'
+import { listRotated, maxRotations } from './log-rotation.ts'
 
 /** The end of a log file. If it begins too late, it is continued by the previous files of the rotation. */
 export interface LogFileEnd {
@@ -51,7 +51,7 @@ interface Asking {
 /** Usually enough for the last minutes. */
 const usualBytes = 262_144
 const byteLimit = 4_194_304
-const longestPause = 86_400_000
+const maxPauseMs = 86_400_000
 
 const useKnownFormat = [fix('Use --log with a file in the default format of syslog or journalctl')]
 
@@ -135,16 +135,16 @@ async function addRotated(log: string, current: Part, asking: Asking): Promise<S
   }
   return {
     parts,
-    isCut: (parts[0]?.offset ?? 0) > 0 || (parts.length > mostRotations && isOpen(parts, needed)),
+    isCut: (parts[0]?.offset ?? 0) > 0 || (parts.length > maxRotations && isOpen(parts, needed)),
   }
 }
 
 /** Reads a longer end as long as it lacks something. */
-async function readEnough(path: string, least: number, most: number, asking: Asking): Promise<Outcome<Part>> {
+async function readEnough(path: string, least: number, max: number, asking: Asking): Promise<Outcome<Part>> {
   const { since, needed = Infinity } = asking.request
-  const read = (bytes: number) => readPart(path, Math.min(bytes, most), most, asking)
+  const read = (bytes: number) => readPart(path, Math.min(bytes, max), max, asking)
   const isShort = (part: Outcome<Part>, bytes: number, lacks: (part: Part) => boolean) =>
-    part.ok && part.value.offset > 0 && part.value.limit < Math.min(bytes, most) && lacks(part.value)
+    part.ok && part.value.offset > 0 && part.value.limit < Math.min(bytes, max) && lacks(part.value)
   let part = await read(least)
   if (isShort(part, byteLimit, each => !reaches(each, since) || !hasKeepalivedLines(each.lines)))
     part = await read(byteLimit)
@@ -163,11 +163,11 @@ async function readEnough(path: string, least: number, most: number, asking: Ask
 async function readPart(
   path: string,
   bytes: number,
-  most: number,
+  max: number,
   { clock, probes, deadline }: Asking,
 ): Promise<Outcome<Part>> {
-  const packed = most > byteLimit ? limits.logFiles : byteLimit
-  const piece = await readPiece(path, { bytes, unpacked: most, packed }, probes, deadline)
+  const packed = max > byteLimit ? limits.logFiles : byteLimit
+  const piece = await readPiece(path, { bytes, unpacked: max, packed }, probes, deadline)
   if (!piece.ok) return piece
   const { bytes: content, ...about } = piece.value
   const text = content.toString().replace(/^\ufeff/, '')
@@ -180,7 +180,7 @@ async function readPart(
     ...about,
     path,
     size: content.length,
-    limit: Math.max(bytes, content.length > bytes ? most : 0),
+    limit: Math.max(bytes, content.length > bytes ? max : 0),
     // journalctl prints this instead of nothing.
     isEmpty: text.replace(/^-- (?:No entries|(?:Logs|Journal) begins? at .{1,100}) --$/gm, '').trim() === '',
     isText: !isBinary(text),
@@ -206,7 +206,7 @@ function findGap(part: Part, isCurrent: boolean): Gap | undefined {
 /** The beginning of the current file, if the previous one ended long before: the files between them may be elsewhere. */
 function findBreak({ created, modified, begins = modified }: Part, previous: Part | undefined): number {
   const start = Math.min(created ?? begins, begins)
-  return previous !== undefined && start - previous.modified > longestPause ? start : 0
+  return previous !== undefined && start - previous.modified > maxPauseMs ? start : 0
 }
 
 function reaches({ begins }: Part, since: number): boolean {

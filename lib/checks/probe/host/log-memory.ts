@@ -20,7 +20,7 @@ interface Stored {
   readonly lines: readonly LogLine[]
 }
 
-const mostLines = 200
+const maxLines = 200
 /** Milliseconds after which the check stores unchanged lines again. */
 const renewal = 60_000
 
@@ -43,14 +43,14 @@ export async function addDeletedLines(
   const isUnbroken = stored?.run === run && stored.until >= (journal.completeSince ?? now)
   const whole = isUnbroken && journal.started === undefined ? prependLines(stored, journal) : journal
   const states = selectStates(whole.lines, Math.min(started, whole.started ?? started))
-  const lines = states.slice(-mostLines).map(line => ({ ...line, text: admitLine(line) }))
+  const lines = states.slice(-maxLines).map(line => ({ ...line, text: admitLine(line) }))
   const isCurrent =
     isUnbroken && Math.abs(now - stored.until) < renewal && stored.lines.at(-1)?.time === lines.at(-1)?.time
   if (!isCurrent && lines.length > 0) {
     const next: Stored = {
       run,
       until: now,
-      started: states.length > mostLines ? undefined : whole.started,
+      started: states.length > maxLines ? undefined : whole.started,
       lines,
     }
     await file.save(next)

@@ -22,14 +22,14 @@ export interface LogPlace {
 
 const pieceBytes = 1_048_576
 /** The search is as fast as the page cache. */
-const mostBytes = 256 * pieceBytes
+const maxBytes = 256 * pieceBytes
 /** The share of the deadline that remains for the rest of the check, even on a slow disk. */
 const spared = 0.5
 const packedSizes = { packed: 4 * pieceBytes, unpacked: 32 * pieceBytes }
 /** Lines of keepalived that are tested, and that are kept. */
-const mostTested = 300_000
-const mostKept = 5_000
-const longestRow = 8_000
+const maxTested = 300_000
+const maxKept = 5_000
+const maxRowLength = 8_000
 
 /**
  * Searches a log and its rotated files backwards for the lines that begin or end a state, until the last start of keepalived.
@@ -44,25 +44,25 @@ export async function readOlderStates(
   const found: LogLine[] = []
   let tested = 0
   for await (const piece of readBackwards(from, probes, deadline)) {
-    if (hasBlocks(piece.toString('latin1', 0, longestRow))) break
-    const rows = findOwnRows(piece, mostTested - tested)
+    if (hasBlocks(piece.toString('latin1', 0, maxRowLength))) break
+    const rows = findOwnRows(piece, maxTested - tested)
     tested += rows.length
-    const states = rows.filter(row => stateLine.test(row)).slice(0, mostKept - found.length)
+    const states = rows.filter(row => stateLine.test(row)).slice(0, maxKept - found.length)
     const { lines, unclear } = parseText(states.reverse().join('\n'), from.clock)
     const known = lines.filter(({ time = 0 }) => unclear === undefined || time >= (unclear.until ?? Infinity))
     // Each line would otherwise keep the whole piece in memory.
     found.unshift(...structuredClone(known))
     if (unclear !== undefined) break
-    if (tested >= mostTested || found.length >= mostKept) break
+    if (tested >= maxTested || found.length >= maxKept) break
     if (states.length > 0 && findLastStart(found) !== undefined) break
   }
   return found
 }
 
 /** The rows that may be from keepalived, newest first. Its own file does not name it. */
-function findOwnRows(piece: Buffer, most: number): string[] {
+function findOwnRows(piece: Buffer, max: number): string[] {
   // The search is fast if the first character is rare.
-  const marks = /:\d\d[.\d]* \d{4}: /.test(piece.toString('latin1', 0, longestRow))
+  const marks = /:\d\d[.\d]* \d{4}: /.test(piece.toString('latin1', 0, maxRowLength))
     ? [': ']
     : ['Keepalived', 'keepalived']
   const ends = new Map<number, number>()
@@ -76,14 +76,14 @@ function findOwnRows(piece: Buffer, most: number): string[] {
   }
   return [...ends]
     .sort(([one], [other]) => one - other)
-    .slice(-most)
+    .slice(-max)
     .reverse()
-    .map(([start, end]) => piece.toString('utf8', start, Math.min(end, start + longestRow)))
+    .map(([start, end]) => piece.toString('utf8', start, Math.min(end, start + maxRowLength)))
 }
 
 /** Pieces of whole lines, the newest one first. */
 async function* readBackwards(from: LogPlace, probes: Asking, deadline: Deadline): AsyncGenerator<Buffer> {
-  let left = mostBytes
+  let left = maxBytes
   let rotated: readonly string[] | undefined
   let [path, end]: [string | undefined, number | undefined] = [from.path, from.offset]
   while (path !== undefined && left > 0 && remaining(deadline) > deadline.seconds * 1000 * spared) {

@@ -29,7 +29,7 @@ export interface PieceRequest {
 
 const signatureBytes = 16
 /** A compressed file may contain so many times its greatest size. */
-const mostRatio = 16
+const maxRatio = 16
 /** Unpacking a byte takes as long as searching so many. */
 const packedCost = 8
 
@@ -62,7 +62,7 @@ export async function readPiece(
     )
   // Few checks need it, and zlib would slow down each start.
   const { unpackEnd } = await import('../files/packed-end.ts')
-  const limits = { kept: request.unpacked, total: mostRatio * request.packed }
+  const limits = { kept: request.unpacked, total: maxRatio * request.packed }
   const seconds = remaining(deadline) / 3_000
   const end = await unpackEnd(packer, whole.value.bytes, limits, withinSeconds(seconds, deadline))
   if (!end.ok) return explainPacked(path, packer, end)

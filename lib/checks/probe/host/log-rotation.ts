@@ -12,7 +12,7 @@ export interface Rotated {
   readonly modified: number
 }
 
-export const mostRotations = 8
+export const maxRotations = 8
 const nameLimit = 5_000
 const compression = /\.(?:gz|zst|zstd|xz|bz2|lz4|lzma|lzo|lz|zip|br|Z)$/
 /** `.1`, and `.old` of OpenWrt. BusyBox and savelog begin with `.0`. */
@@ -23,23 +23,23 @@ const yearFirst = /^.(?:20\d\d\D?[01]\d|1\d{9}$)/
 
 const logrotateFile = '/etc/logrotate.conf'
 const logrotateFolder = '/etc/logrotate.d'
-const mostConfigs = 200
+const maxConfigs = 200
 const configBytes = 65_536
-const mostFolders = 8
+const maxFolders = 8
 
 /** The older files of a log, the newest one first. The list ends where a number is missing. */
 export async function listRotated(log: string, probes: Asking): Promise<readonly Rotated[]> {
   const folders = new Set([dirname(log), ...(await listOldFolders(dirname(log), probes))])
-  const paths = [...folders].slice(0, mostFolders).map(folder => join(folder, basename(log)))
+  const paths = [...folders].slice(0, maxFolders).map(folder => join(folder, basename(log)))
   const series = (await Promise.all(paths.map(path => listSeries(path, probes)))).flat()
   // After a change of the rotation, the files of the earlier one remain.
   const [newest = []] = series.toSorted(([one], [other]) => (other?.modified ?? 0) - (one?.modified ?? 0))
-  return newest.slice(0, mostRotations)
+  return newest.slice(0, maxRotations)
 }
 
 /** Where logrotate may move the files of this folder. */
 async function listOldFolders(folder: string, probes: Asking): Promise<readonly string[]> {
-  const names = await listNames(logrotateFolder, mostConfigs, probes)
+  const names = await listNames(logrotateFolder, maxConfigs, probes)
   const paths = [logrotateFile, ...names.map(name => join(logrotateFolder, name))]
   const files = await Promise.all(paths.map(path => readTextOrEmpty(path, configBytes, probes)))
   return files.flatMap(parseOldFolders).map(old => resolve(folder, old))
@@ -62,7 +62,7 @@ async function listSeries(log: string, probes: Asking): Promise<readonly (readon
   }
   const dates = [...names.keys()].filter(suffix => dated.test(suffix))
   const byDate = dates.every(suffix => yearFirst.test(suffix))
-    ? await describe(dates.toSorted().reverse().slice(0, mostRotations))
+    ? await describe(dates.toSorted().reverse().slice(0, maxRotations))
     : (await describe(dates)).toSorted((one, other) => other.modified - one.modified)
   const counted = [listNumbers(names, 0), listNumbers(names, 1), names.has('.old') ? ['.old'] : []]
   return [...(await Promise.all(counted.map(describe))), byDate]
@@ -82,7 +82,7 @@ function findSuffix(name: string, own: string): string {
 
 function listNumbers(names: ReadonlyMap<string, string>, first: number): string[] {
   const suffixes: string[] = []
-  while (suffixes.length < mostRotations && names.has(`.${first + suffixes.length}`))
+  while (suffixes.length < maxRotations && names.has(`.${first + suffixes.length}`))
     suffixes.push(`.${first + suffixes.length}`)
   return suffixes
 }

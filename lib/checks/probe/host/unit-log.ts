@@ -71,7 +71,7 @@ export function findLastError(
 }
 
 /** Only so many errors count, so that a new kind soon replaces an older one. */
-export const mostErrors: number = 50
+export const maxErrors: number = 50
 
 /**
  * The most frequent kind, with the age of its last line. Any known kind comes before the unknown ones.
@@ -82,7 +82,7 @@ export function findFrequentError(
   now: number,
   declared?: ReadonlySet<string>,
 ): LoggedError | undefined {
-  const kinds = [...Map.groupBy(errors.slice(0, mostErrors), ({ text }) => nameError(text, declared))]
+  const kinds = [...Map.groupBy(errors.slice(0, maxErrors), ({ text }) => nameError(text, declared))]
   const weigh = ([kind, { length }]: (typeof kinds)[number]): number => (kind === unknownError ? 0 : length)
   const [text, [last] = []] = kinds.toSorted((one, other) => weigh(other) - weigh(one))[0] ?? []
   if (text === undefined || last === undefined) return undefined

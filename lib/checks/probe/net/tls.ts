@@ -184,7 +184,7 @@ function describe(secured: TLSSocket, request: TlsRequest, deadline: Deadline): 
 }
 
 /** A server may send hundreds of certificates, but real chains have at most five. */
-const longestChain = 12
+const maxChainLength = 12
 
 function findExpiringIssuer(
   secured: TLSSocket,
@@ -209,7 +209,11 @@ function findExpiringIssuer(
 
 function listIssuers<T extends { readonly issuerCertificate?: T | undefined }>(certificate: T): T[] {
   const issuers: T[] = []
-  for (let at = certificate.issuerCertificate; at && issuers.length < longestChain; at = at.issuerCertificate)
+  for (
+    let at = certificate.issuerCertificate;
+    at && issuers.length < maxChainLength;
+    at = at.issuerCertificate
+  )
     if (issuers.includes(at)) break
     else issuers.push(at)
   return issuers

@@ -41,7 +41,7 @@ const oneWaySeconds: number = 1
 /** Milliseconds that an answer may come later than expected. */
 const graceMs: number = 300
 /** After so many useless datagrams, a socket is no longer worth reading. */
-const mostIgnored: number = 1_000
+const maxIgnored: number = 1_000
 
 /** Asks from one source port, so that a director sends all datagrams to the same real server. */
 export function exchange(request: ExchangeRequest, deadline: Deadline): Promise<Outcome<ExchangeReply>> {
@@ -141,9 +141,9 @@ class Conversation {
     countGarbage(answer.length)
     const turn = this.#request.identify?.(answer)
     if (typeof turn === 'string') {
-      const isFlood: boolean = ++this.#ignored >= mostIgnored
+      const isFlood: boolean = ++this.#ignored >= maxIgnored
       this.#flaw = isFlood
-        ? `${turn}, and the check stops after ${formatCount(mostIgnored)} such datagrams`
+        ? `${turn}, and the check stops after ${formatCount(maxIgnored)} such datagrams`
         : turn
       if (isFlood) this.#end()
       return
@@ -166,7 +166,7 @@ class Conversation {
   #receiveForeign(answer: Buffer, { address, port }: RemoteInfo): void {
     const time: number = this.#deadline.elapsed()
     countGarbage(answer.length)
-    if (++this.#strays === mostIgnored) this.#sockets.closeOthers()
+    if (++this.#strays === maxIgnored) this.#sockets.closeOthers()
     const turn = this.#request.identify?.(answer)
     if (typeof turn === 'string' || this.#first !== undefined) return
     const earlier: Arrival | undefined = this.#foreign

@@ -15,7 +15,7 @@ export interface SocketPair extends Disposable {
 }
 
 /** Another program may take the port in the moment in which it is free. */
-const mostTries: number = 3
+const maxTries: number = 3
 
 /** Throws the error of the system if this host cannot send to the address. */
 export async function openSocketPair(address: string, port: number, tries = 1): Promise<SocketPair> {
@@ -37,7 +37,7 @@ export async function openSocketPair(address: string, port: number, tries = 1): 
     return { connected, others, closeOthers: () => closeOnce(others), [Symbol.dispose]: close }
   } catch (error) {
     close()
-    if (codeOf(error) !== 'EADDRINUSE' || tries === mostTries) throw error
+    if (codeOf(error) !== 'EADDRINUSE' || tries === maxTries) throw error
     return openSocketPair(address, port, tries + 1)
   }
 }

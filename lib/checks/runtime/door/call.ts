@@ -23,7 +23,7 @@ import { listUnallowed } from './options.ts'
 import { reportDoor } from './result.ts'
 
 /** A file of options may contain any -t. */
-const longestSeconds: number = 3_600
+const maxSeconds: number = 3_600
 
 /** Lets the reader run a check of this host. If it does not, the check uses the rights of this user. */
 export async function runBehindDoor(
@@ -47,7 +47,7 @@ export async function runBehindDoor(
     )
     return runWithoutDoor(check, argv, signal, surroundings, { problem, seconds: 0 })
   }
-  const seconds: number = call.values['extra-opts'].length > 0 ? longestSeconds : call.values.timeout
+  const seconds: number = call.values['extra-opts'].length > 0 ? maxSeconds : call.values.timeout
   const isNrpe: boolean = probes.environment('NRPE_PROGRAMVERSION').ok
   const answer = await callDoor({ words: [check.name, ...argv], colour, isTerminal, isNrpe }, seconds, signal)
   return 'problem' in answer ? runWithoutDoor(check, argv, signal, surroundings, answer) : answer

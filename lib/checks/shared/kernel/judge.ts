@@ -67,11 +67,11 @@ function reportLink({ name, bond, isDown, failures, rise }: Losses['links'][numb
 /** A limit below this, in bytes per second, is not meant for a service: 10 Mbit/s. */
 const slowest = 1_250_000
 /** Seconds. Shorter ones may be meant for a service. */
-const shortestDelay = 0.1
+const minDelay = 0.1
 
 function describeHarm({ delay = 0, loss = 0, rate = slowest }: Shaper): string | undefined {
   if (loss > 0) return `drops ${Math.round(loss * 1000) / 10} % of its packets on purpose`
-  if (delay >= shortestDelay) return `delays its packets by ${Math.round(delay * 1000)} ms on purpose`
+  if (delay >= minDelay) return `delays its packets by ${Math.round(delay * 1000)} ms on purpose`
   return rate < slowest
     ? `sends at most ${(rate * 8) / 1000} kbit/s, because somebody has set a limit`
     : undefined

@@ -9,7 +9,7 @@ import type { Probes } from '#probe/probes.ts'
 import type { Losses } from './facts.ts'
 
 /** The kernel also counts rare races of TCP as drops. */
-const fewestDrops = 5
+const minDrops = 5
 
 /**
  * undefined if nothing was lost.
@@ -22,19 +22,18 @@ export async function findLosses(
   deadline: Deadline,
 ): Promise<Losses | undefined> {
   const keyOf = ({ bond, name }: BondedLink): string => `${bond} ${name}`
-  const most: number = limit?.ok ? limit.value : 0
+  const max: number = limit?.ok ? limit.value : 0
   // A new limit begins a new count, so the alarm ends with its fix.
-  const ofTable = `conntrack ${most}`
-  if (most === 0 && bonded.length === 0) return undefined
+  const ofTable = `conntrack ${max}`
+  if (max === 0 && bonded.length === 0) return undefined
   const read = async (): Promise<Map<string, number>> => {
     const counters = new Map(bonded.map(each => [keyOf(each), each.failures]))
-    const drops: number | undefined = most > 0 ? await countDrops(probes) : undefined
+    const drops: number | undefined = max > 0 ? await countDrops(probes) : undefined
     return drops === undefined ? counters : counters.set(ofTable, drops)
   }
   const rises = await findRises(read, probes, deadline)
   const dropped = rises.get(ofTable)
-  const conntrack =
-    dropped !== undefined && dropped.by >= fewestDrops ? { ...dropped, limit: most } : undefined
+  const conntrack = dropped !== undefined && dropped.by >= minDrops ? { ...dropped, limit: max } : undefined
   const links = bonded
     .map(each => ({ ...each, rise: rises.get(keyOf(each)) }))
     .filter(each => each.isDown || each.rise)

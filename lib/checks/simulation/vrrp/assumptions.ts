@@ -22,7 +22,7 @@ import {
 } from './world.ts'
 
 /** With more unseen trackers on a director, it only tries that these fail alone, and that all fail together. */
-const mostUnseen = 6
+const maxUnseen = 6
 
 const known = new WeakMap<World['reports'], Map<Arena, readonly Before[]>>()
 
@@ -101,7 +101,7 @@ function listUnseen({ seats }: Arena, reports: World['reports']): Assumption[] {
       .filter(each => !each.ignoredFor && (isSilent ? each.weight !== 0 : unseen.has(keyOf(each))))
     const names = new Map(watches.map(each => [keyOf(each), each.name]))
     const keys = [...names.keys()]
-    const sets = [...keys.slice(0, mostUnseen).map(key => [key]), ...(keys.length > 1 ? [keys] : [])]
+    const sets = [...keys.slice(0, maxUnseen).map(key => [key]), ...(keys.length > 1 ? [keys] : [])]
     return sets.map(
       (set): Assumption => ({
         failing: new Map([[director, new Set(set)]]),

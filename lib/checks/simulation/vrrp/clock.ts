@@ -13,18 +13,18 @@ import {
 } from './machine.ts'
 
 /** If the roles have not settled after so many rounds of the slowest timer, they never do. */
-const mostRounds = 16
+const maxRounds = 16
 /** Bounds the work for an arena: timers that it looks at. */
-const mostWork = 3_000_000
+const maxWork = 3_000_000
 
 /** Runs until a moment. Returns false if it gives up before the roles have settled. */
 export function run(machine: Machine, until: number): boolean {
   const { nodes } = machine
   const { interval, round, delay } = measure(nodes)
   const started = nodes.reduce((latest, { notBefore }) => Math.max(latest, notBefore), -never)
-  const patience = until === never ? mostRounds * (round + delay) : never
+  const patience = until === never ? maxRounds * (round + delay) : never
   let horizon = machine.now + patience
-  for (let work = 0; work < mostWork; work += nodes.length) {
+  for (let work = 0; work < maxWork; work += nodes.length) {
     deliver(machine)
     const calm = findCalm(machine)
     if (calm === never && until === never) return true

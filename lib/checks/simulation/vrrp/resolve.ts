@@ -115,12 +115,12 @@ function findDoubt(all: readonly Played[], lot: number): Doubt {
 
 function joinTimes(fates: readonly Fate[]): Pick<VipCourse, 'settled' | 'vacant' | 'shared'> {
   const join = (name: 'settled' | 'vacant' | 'shared'): Seconds => {
-    let [least, most] = [Number.POSITIVE_INFINITY, 0]
+    let [least, max] = [Number.POSITIVE_INFINITY, 0]
     for (const fate of fates) {
       least = Math.min(least, fate[name]?.least ?? 0)
-      most = Math.max(most, fate[name]?.most ?? 0)
+      max = Math.max(max, fate[name]?.most ?? 0)
     }
-    return { least: Math.round(least * 100) / 100, most: Math.round(most * 100) / 100 }
+    return { least: Math.round(least * 100) / 100, most: Math.round(max * 100) / 100 }
   }
   const [vacant, shared] = [join('vacant'), join('shared')]
   return {

@@ -4,8 +4,8 @@ import { isInSubnet } from '#core/subnet.ts'
 import type { DnsQuestion, DnsRecord, DnsResponse } from '#parsers/dns/message.ts'
 import type { DnsAnswer } from './facts.ts'
 
-const mostShown: number = 3
-const longestShown: number = 100
+const maxShown: number = 3
+const maxShownLength: number = 100
 
 /** Compares the records with -a, and keeps only a few: a check may get hundreds of large answers. */
 export function compareRecords(
@@ -19,11 +19,11 @@ export function compareRecords(
   const other = own.find(each => !expected.some(text => hasData(each, text)))
   return {
     ...response,
-    shown: relevant.slice(0, mostShown).map(({ data }) => shorten(data, longestShown)),
+    shown: relevant.slice(0, maxShown).map(({ data }) => shorten(data, maxShownLength)),
     records: relevant.length,
     ...(own.length === 0 && records.length > 0 && question.type !== 'ANY' && { isOnlyAlias: true }),
     found: expected.map(text => records.some(each => hasData(each, text))),
-    unexpected: other && expected.length > 0 ? shorten(other.data, longestShown) : undefined,
+    unexpected: other && expected.length > 0 ? shorten(other.data, maxShownLength) : undefined,
   }
 }
 

@@ -93,7 +93,7 @@ function adviseOnSource(asked: string, sources: readonly string[]): Action[] {
 }
 
 /** A single lost datagram is normal. */
-const fewestLosses: number = 2
+const minLosses: number = 2
 const toleratedShare: number = 0.1
 
 /** Replaces the verdict on several connections if it would hide what they have in common. */
@@ -126,7 +126,7 @@ export function nameCommonCause(
   const silent: AttemptVerdict | undefined = verdicts.find(({ isSilent }) => isSilent)
   if (silent !== undefined && failed.length === 0) return { ...silent.finding, metrics }
   const repeated: AttemptVerdict[] = verdicts.filter(({ lost }) => lost)
-  if (repeated.length < fewestLosses || repeated.length <= toleratedShare * verdicts.length) return connected
+  if (repeated.length < minLosses || repeated.length <= toleratedShare * verdicts.length) return connected
   const command: string = `check_lvs_realserver --firewall --vip ${quoteWord(host)} -p ${port}/udp`
   return report(
     'datagrams-lost',

@@ -2,17 +2,16 @@ import type { Kind } from '@lvs/plugin'
 import { postData } from '../option-types.ts'
 
 /** The most that one datagram can carry over IPv4. */
-export const mostDatagramBytes: number = 65_507
+export const maxDatagramBytes: number = 65_507
 
 /** Words of whole bytes, such as `70 696e`, or `70:69:6e`. @param bytes matches the digits of all of them */
-function readHex(text: string, bytes: RegExp, most: number): string | undefined {
+function readHex(text: string, bytes: RegExp, max: number): string | undefined {
   const words: string[] = text
     .trim()
     .toLowerCase()
     .split(/[\s:]+/)
   const digits: string = words.join('')
-  const isValid =
-    digits.length <= 2 * most && words.every(word => word.length % 2 === 0) && bytes.test(digits)
+  const isValid = digits.length <= 2 * max && words.every(word => word.length % 2 === 0) && bytes.test(digits)
   return isValid ? digits : undefined
 }
 
@@ -21,7 +20,7 @@ export const hexBytes: Kind<string> = {
   placeholder: 'HEX',
   expected: 'a datagram with two hexadecimal digits for each byte, such as 70696e67',
   example: '70696e67',
-  parse: text => readHex(text, /^[\da-f]+$/, mostDatagramBytes),
+  parse: text => readHex(text, /^[\da-f]+$/, maxDatagramBytes),
   advise: text => (/^0x/i.test(text) ? 'remove the 0x' : undefined),
 }
 

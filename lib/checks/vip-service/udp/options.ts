@@ -2,7 +2,7 @@ import { flag, type Given, many, port, range, single } from '@lvs/plugin'
 import { expectedText } from '../option-types.ts'
 import { checkThresholds, serviceOptions, withoutTls } from '../options.ts'
 import { tcpOptions, vipOf } from '../tcp/options.ts'
-import { datagramText, hexBytes, hexPattern, mostDatagramBytes } from './option-types.ts'
+import { datagramText, hexBytes, hexPattern, maxDatagramBytes } from './option-types.ts'
 
 const section = 'Datagram'
 
@@ -66,8 +66,8 @@ export function validateUdp(options: UdpGiven): string | undefined {
   if (send !== undefined && sendHex !== undefined) return 'use only one of -s and --send-hex'
   if ((send ?? sendHex ?? options.config) === undefined)
     return 'the datagram is missing: use -s TEXT, --send-hex HEX, or --config FILE with a UDP_CHECK'
-  if (Buffer.byteLength(send ?? '') > mostDatagramBytes)
-    return `-s is too long: a datagram has at most ${mostDatagramBytes} bytes`
+  if (Buffer.byteLength(send ?? '') > maxDatagramBytes)
+    return `-s is too long: a datagram has at most ${maxDatagramBytes} bytes`
   if (options.escape && send === undefined) return '-E requires -s TEXT'
   if (options.all && options.expect.length === 0) return '-A requires -e TEXT'
   const usesHealthCheck: boolean = (send ?? sendHex) === undefined && !options['no-reply-needed']

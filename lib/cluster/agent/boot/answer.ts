@@ -8,7 +8,7 @@ import { unknown } from '#parsers/boot/expand-word.ts'
 import { type Boot, type Known, ofKeepalived, readBoot } from '#probe/boot/boot.ts'
 import type { Effect } from '#probe/boot/effect.ts'
 import type { Topic, Unread } from '#probe/boot/files.ts'
-import { type BootAnswer, type BootFact, bootFormat, mostFacts } from '#wire/boot.ts'
+import { type BootAnswer, type BootFact, bootFormat, maxFacts } from '#wire/boot.ts'
 import { type Filters, findMarks, readFilters } from './find/filter.ts'
 import { findAddresses, findGateways, findGueGap, findInterfaces, findVips } from './find/network.ts'
 import { findOpenings } from './find/openings.ts'
@@ -78,7 +78,7 @@ async function compareWithBoot(roles: Roles, probes: Probes, deadline: Deadline)
   const facts: BootFact[] = found
     .map(each => weigh(blamePasted(each, boot), unread))
     .toSorted(orderBy(({ effect }) => effect === 'restored'))
-    .slice(0, mostFacts)
+    .slice(0, maxFacts)
   return {
     facts: facts.filter(({ kind }) => kind !== 'filter'),
     filter: facts.filter(({ kind }) => kind === 'filter'),

@@ -34,7 +34,7 @@ import { quoteWord, splitWords } from '@lvs/plugin/text'
 import { listWithoutDefault } from '#balancers/proxy/defaults.ts'
 import { listEntrances, listProxiedPorts } from '#balancers/proxy/entrances.ts'
 import { undefinedIfEmpty } from '#core/lists.ts'
-import { mostListed } from '#wire/description/most-listed.ts'
+import { maxListed } from '#wire/description/max-listed.ts'
 import { parseCall } from '../parse-call.ts'
 import { findLoad } from './load.ts'
 import { describeOthers } from './other-servers.ts'
@@ -137,7 +137,7 @@ async function readKeepalived(
     ...load,
     ...host,
     interfaces:
-      devices?.ok && devices.value.size <= mostListed.interfaces ? [...devices.value.keys()] : undefined,
+      devices?.ok && devices.value.size <= maxListed.interfaces ? [...devices.value.keys()] : undefined,
     files: { ...files.value, read: read.value },
     otherServers: await describeOthers({ model, running: own }, load.loaded === 'yes', probes, deadline),
   })
@@ -165,9 +165,9 @@ async function describeHost(model: Addressed, probes: Probes, deadline: Deadline
     listening: (sockets.ok ? sockets.value.sockets : [])
       .filter(({ protocol, address }) => protocol === 'TCP' && isPublic(address))
       .map(({ address, port }) => ({ address, port }))
-      .slice(0, mostListed.listening),
-    proxied: undefinedIfEmpty(proxied.slice(0, mostListed.listening)),
-    withoutDefault: undefinedIfEmpty(withoutDefault.slice(0, mostListed.listening)),
+      .slice(0, maxListed.listening),
+    proxied: undefinedIfEmpty(proxied.slice(0, maxListed.listening)),
+    withoutDefault: undefinedIfEmpty(withoutDefault.slice(0, maxListed.listening)),
   }
 }
 
@@ -190,7 +190,7 @@ export function selectAddresses(
   addresses: readonly string[],
   { instances, virtualServers }: Addressed,
 ): readonly string[] {
-  if (addresses.length <= mostListed.addresses) return addresses
+  if (addresses.length <= maxListed.addresses) return addresses
   const named = new Set([
     ...instances.flatMap(({ unicastSource, unicastPeers, vips }) => [
       ...[unicastSource ?? [], unicastPeers].flat().map(({ value }) => value),
@@ -205,5 +205,5 @@ export function selectAddresses(
     ...addresses.filter(each => near.has(placeOf(each))),
     ...addresses,
   ])
-  return [...ranked].slice(0, mostListed.addresses)
+  return [...ranked].slice(0, maxListed.addresses)
 }

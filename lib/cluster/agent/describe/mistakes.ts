@@ -5,7 +5,7 @@ import { allowForUnknownFiles, lintInterfaces, configRules as rules, stateOf } f
 import { severity } from '@lvs/plugin'
 import { listSome, shorten, spell } from '@lvs/plugin/text'
 import type { Mistake } from '#wire/description/description.ts'
-import { mostListed } from '#wire/description/most-listed.ts'
+import { maxListed } from '#wire/description/max-listed.ts'
 
 /**
  * The mistakes of a configuration without their secrets, the worst first.
@@ -34,14 +34,14 @@ export function listMistakes(
         each => severity(stateOf(each.rule)),
       ),
     )
-    .slice(0, mostListed.mistakes)
+    .slice(0, maxListed.mistakes)
     .map(({ isFatal, ...each }) => {
       const { rule, text, mark, hint = [] } = conceal(each, lines)
       return {
         rule,
         text: shorten(
           spell(text, () => 'the director'),
-          mostListed.characters,
+          maxListed.characters,
         ),
         place: mark && `${mark.file}:${mark.line}`,
         actions: rule.endsWith('interface-missing') && hint.length > 1 ? [useExisting] : hint.filter(isShort),
@@ -51,5 +51,5 @@ export function listMistakes(
 }
 
 function isShort({ text, command = '' }: Action): boolean {
-  return text.length + command.length <= mostListed.characters
+  return text.length + command.length <= maxListed.characters
 }

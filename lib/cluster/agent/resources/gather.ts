@@ -30,7 +30,7 @@ const keptMs: number = 300_000
 const logEnd = { files: 5, bytes: 32_768 }
 /** A burst uses up connections or files only for a moment, so no look would see it. Errors that still come replace the state. */
 const burst = { ms: { connections: 10_000, files: 3_000 }, errors: 3 }
-const mostWorkers: number = 128
+const maxWorkers: number = 128
 
 /** @param checks the facts of check_lvs_realserver */
 export async function gatherShortages(
@@ -146,7 +146,7 @@ async function askJournal(
 }
 
 function listWorkers({ family: { pid, members } }: FoundProxy): number[] {
-  return (members.length === 1 ? members : members.filter(each => each !== pid)).slice(0, mostWorkers)
+  return (members.length === 1 ? members : members.filter(each => each !== pid)).slice(0, maxWorkers)
 }
 
 /** A worker also has the logs that its first process has. The open files of a cache are not sockets. */

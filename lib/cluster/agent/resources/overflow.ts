@@ -12,7 +12,7 @@ import type { Shortages } from './facts.ts'
 /** A client repeats a dropped packet after a second, so a few drops hurt little. */
 const least = { drops: 20, share: 0.02 }
 /** Seconds. After a longer pause between two looks, the burst may be old. */
-const longestRise: number = 660
+const maxRiseSeconds: number = 660
 
 /** Empty while another rule reports why connections wait. So its drops do not count after the repair. */
 export async function readQueueCounters(
@@ -42,7 +42,8 @@ export async function findOverflow(
   deadline: Deadline,
 ): Promise<Shortages['overflow']> {
   const [rise, accepted] = [rises.get('ListenOverflows'), rises.get('PassiveOpens')]
-  if (rise === undefined || (rise.ago ?? 0) > presentSeconds || rise.seconds > longestRise) return undefined
+  if (rise === undefined || (rise.ago ?? 0) > presentSeconds || rise.seconds > maxRiseSeconds)
+    return undefined
   const usual: number = accepted === undefined ? 0 : (accepted.by / accepted.seconds) * rise.seconds
   if (rise.by < Math.max(least.drops, usual * least.share)) return undefined
   const output = await askProgram(['ss', '-Hlntm'], formats.listenQueues, probes, deadline)

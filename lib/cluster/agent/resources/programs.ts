@@ -11,7 +11,7 @@ export interface Serving {
   readonly proxy?: FoundProxy | undefined
 }
 
-const mostPrograms: number = 5
+const maxPrograms: number = 5
 
 export function listTargets(checks: readonly LocalFacts[]): Target[] {
   return checks.flatMap(({ expected }) => (expected.ok ? expected.value.targets : []))
@@ -59,5 +59,5 @@ export async function findServing(
           }
         : [],
   )
-  return [...ofProxies, ...ofOthers].slice(0, mostPrograms)
+  return [...ofProxies, ...ofOthers].slice(0, maxPrograms)
 }

@@ -130,7 +130,7 @@ interface Program {
   readonly version?: string | undefined
 }
 
-const mostServers: number = 5
+const maxServers: number = 5
 
 /** The other programs behind the ports of a real server. */
 async function findServers(
@@ -141,7 +141,7 @@ async function findServers(
   const listeners = listRealServerFacts(checked)
     .flatMap(({ local }) => local?.path?.listeners ?? [])
     .filter(({ pid }) => proxies.every(({ family }) => !family.members.includes(pid)))
-  const found = [...new Map(listeners.map(({ name, pid }) => [name, pid]))].slice(0, mostServers)
+  const found = [...new Map(listeners.map(({ name, pid }) => [name, pid]))].slice(0, maxServers)
   return Promise.all(
     found.map(async ([name, worker]) => {
       // Workers come and go.

@@ -81,7 +81,7 @@ async function hasManyRoutes({ probes }: Context): Promise<boolean> {
 }
 
 /** Each ban is compared with them. */
-const mostNetworks: number = 50
+const maxNetworks: number = 50
 
 function listNetworks(links: readonly Fields[]): string[] {
   const all = links
@@ -89,7 +89,7 @@ function listNetworks(links: readonly Fields[]): string[] {
     .flatMap(
       ({ local, prefixlen, scope }) => (scope === 'global' && networkOf(`${local}`, Number(prefixlen))) || [],
     )
-  return unique(all).slice(0, mostNetworks)
+  return unique(all).slice(0, maxNetworks)
 }
 
 /** The kernel derives these from the size of its memory, so they differ between hosts that nobody has tuned. */

@@ -6,7 +6,7 @@ import {
   findEdit,
   formatReload,
   type LocatedConfig,
-  mostNeeds,
+  maxNeeds,
   ProxyFiles,
   readConfig,
   splitAddress,
@@ -73,7 +73,7 @@ export async function gatherStopped(running: readonly FoundProxy[], context: Own
 
 /** The agent opens no certificate, because its file may contain the key. */
 async function describeNeeds({ needs }: LocatedConfig, { probes }: OwnContext): Promise<Setting[]> {
-  const all = needs.slice(0, mostNeeds).map(async (path): Promise<Setting[]> => {
+  const all = needs.slice(0, maxNeeds).map(async (path): Promise<Setting[]> => {
     const about = await probes.describeFile(path)
     if (!about.ok && about.kind !== 'missing') return []
     const value: string = about.ok ? markTime(about.value.modified) : 'missing'

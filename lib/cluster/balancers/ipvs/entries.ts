@@ -37,7 +37,7 @@ export interface PoolEntries {
 }
 
 /** The kernel keeps an unanswered connection for so many seconds. */
-const longestReach: number = 60
+const maxReachSeconds: number = 60
 
 export function hasEnded({ state }: Entry): boolean {
   return state !== 'ESTABLISHED' && state !== 'SYN_RECV'
@@ -66,7 +66,7 @@ export function sortEntries(
         persistence !== undefined ||
         findScheduler(scheduler).hashes !== undefined ||
         scheduler.startsWith('lblc'),
-      reach: Math.max(1, Math.min(longestReach, times.get('FIN_WAIT') ?? longestReach)),
+      reach: Math.max(1, Math.min(maxReachSeconds, times.get('FIN_WAIT') ?? maxReachSeconds)),
       servers: servers.map(each => ({
         endpoint: formatEndpoint(each.address, each.port),
         isNat: each.forward === 'NAT',

@@ -2,14 +2,20 @@
  * Finds the virtual servers whose clients get no answer from any real server, as after a wrong route back to them.
  * A SYN flood leaves the same entries, but beside the usual connections. Here, they have taken their place.
  */
-import { keyOfServer, longestLookSeconds, type Stretch, shareOf, sumStretches } from '@lvs/checks/balancers'
+import {
+  keyOfServer,
+  maxRunIntervalSeconds,
+  type Stretch,
+  shareOf,
+  sumStretches,
+} from '@lvs/checks/balancers'
 import { isUnanswered, listBorders, listStretches } from './counts.ts'
 import type { Entry, PoolEntries } from './entries.ts'
 
 /** The answered connections per second of a virtual server, and when a look has last confirmed them. */
 export type UsualRate = readonly [key: string, perSecond: number, time: number]
 
-const fewest = { connections: 10, clients: 3, perSecond: 0.5 }
+const min = { connections: 10, clients: 3, perSecond: 0.5 }
 /** The shares of unanswered connections. */
 const shares = { calm: 0.2, cutOff: 0.7 }
 
@@ -23,7 +29,7 @@ export function findCutOff(
   now: number,
   oneIn: number = 1,
 ): { readonly stretches: Map<string, Stretch[]>; readonly rates: UsualRate[] } {
-  const isRecent = (each: UsualRate): boolean => now - each?.[2] < longestLookSeconds * 1000
+  const isRecent = (each: UsualRate): boolean => now - each?.[2] < maxRunIntervalSeconds * 1000
   const known = new Map((Array.isArray(stored) ? stored : []).filter(isRecent).map(each => [each[0], each]))
   const stretches = new Map<string, Stretch[]>()
   const rates = pools.flatMap(({ key, reach, servers }): [UsualRate] | [] => {
@@ -32,7 +38,7 @@ export function findCutOff(
     const [, earlier] = known.get(key) ?? []
     const { size: clients } = new Set(all.filter(isUnanswered).map(({ client }) => client))
     const lost: number | undefined =
-      clients < fewest.clients ? undefined : findLostRate(course, earlier && earlier / oneIn)
+      clients < min.clients ? undefined : findLostRate(course, earlier && earlier / oneIn)
     for (const { endpoint, entries } of lost === undefined ? [] : servers)
       stretches.set(keyOfServer(key, endpoint), listCourse(entries, reach))
     const rate: number | undefined = lost ?? findCalmRate(course)
@@ -52,15 +58,15 @@ function findLostRate(course: readonly Stretch[], remembered: number | undefined
     const since: Stretch = sumStretches(course.slice(0, at + 1))
     const { requests, failed, seconds } = since
     const usual: number | undefined = remembered ?? findCalmRate(course.slice(at + 1))
-    if (usual === undefined || failed < fewest.connections || shareOf(since) < shares.cutOff) return []
+    if (usual === undefined || failed < min.connections || shareOf(since) < shares.cutOff) return []
     const expected: number = usual * seconds
-    return expected >= fewest.connections && requests - failed < expected / 4 ? usual : []
+    return expected >= min.connections && requests - failed < expected / 4 ? usual : []
   })[0]
 }
 
 function findCalmRate(course: readonly Stretch[]): number | undefined {
   const sum: Stretch = sumStretches(course)
   const answered: number = sum.requests - sum.failed
-  const isBusy: boolean = answered >= Math.max(2 * fewest.connections, fewest.perSecond * sum.seconds)
+  const isBusy: boolean = answered >= Math.max(2 * min.connections, min.perSecond * sum.seconds)
   return isBusy && shareOf(sum) < shares.calm ? answered / sum.seconds : undefined
 }

@@ -2,14 +2,7 @@
  * How long the connections of each real server last, and how they end. Keep-alive and websockets last long too, and
  * many clients end with a reset. So only a difference between siblings is worth a measurement.
  */
-import {
-  diverge,
-  fewestFailures,
-  keyOfServer,
-  roundSeconds,
-  type Stretch,
-  slowMs,
-} from '@lvs/checks/balancers'
+import { diverge, keyOfServer, minFailures, roundSeconds, type Stretch, slowMs } from '@lvs/checks/balancers'
 import { type Entry, hasEnded, type PoolEntries, type ServerEntries } from './entries.ts'
 
 /** One reading of the list. They are about a second apart. */
@@ -43,7 +36,7 @@ const factor: number = 4
 /** Chance explains so much evidence about once in 500 times. A known fault needs less. */
 const evidence = { ofNew: 7.5, ofKnown: 4 }
 /** With fewer, a watch of some seconds could prove nothing. */
-const fewest = { open: 3, ofSiblings: 6, newAndLong: 2, quick: 3 }
+const min = { open: 3, ofSiblings: 6, newAndLong: 2, quick: 3 }
 
 /** From one reading. By Little's law, connections last over a second if more are open than end in a second. */
 export function isSuspicious({ servers, isPinned }: PoolEntries): boolean {
@@ -61,12 +54,12 @@ export function isSuspicious({ servers, isPinned }: PoolEntries): boolean {
   const all = { open: sum('open'), ended: sum('ended'), reset: sum('reset') }
   return loads.some(({ open, waiting, ended, reset }) => {
     const ofSiblings: number = all.ended - ended
-    if (ofSiblings < fewest.ofSiblings) return false
+    if (ofSiblings < min.ofSiblings) return false
     const expected: number = ((all.open - open) * ended) / ofSiblings
-    const least: number = Math.max(ended / recentSeconds, fewest.open + factor * expected)
-    const isSlow: boolean = waiting >= fewest.open && open >= least
+    const least: number = Math.max(ended / recentSeconds, min.open + factor * expected)
+    const isSlow: boolean = waiting >= min.open && open >= least
     const share: number = Math.max(leastShares.reset / 2, (factor * (all.reset - reset)) / ofSiblings)
-    return isSlow || (reset >= fewestFailures && reset / ended >= share)
+    return isSlow || (reset >= minFailures && reset / ended >= share)
   })
 }
 
@@ -161,9 +154,9 @@ function findOdd(all: readonly ServerFates[], kind: 'long' | 'reset', needed: nu
   const rest = measure(ofSiblings)
   const isOdd = ({ fates }: ServerFates): boolean => {
     const own = measure(fates)
-    if (Math.min(own.size, rest.size) < fewestFailures || own.share < factor * rest.share) return false
+    if (Math.min(own.size, rest.size) < minFailures || own.share < factor * rest.share) return false
     // A restart of its application ends many old connections at once.
-    if (fates.filter(each => each.isNew && each.kind === kind).length < fewest.newAndLong) return false
+    if (fates.filter(each => each.isNew && each.kind === kind).length < min.newAndLong) return false
     const { share } = measure([...fates, ...ofSiblings])
     return own.size * diverge(own.share, share) + rest.size * diverge(rest.share, share) >= needed
   }
@@ -172,7 +165,7 @@ function findOdd(all: readonly ServerFates[], kind: 'long' | 'reset', needed: nu
 
 /** It would not be odd even if all its young connections lasted. Clients that wait in step may all be silent for seconds. */
 function isPlain({ fates }: ServerFates): boolean {
-  return count(fates, 'quick') >= Math.max(fewest.quick, fates.length * (1 - leastShares.long / 2))
+  return count(fates, 'quick') >= Math.max(min.quick, fates.length * (1 - leastShares.long / 2))
 }
 
 /** A connection that is still open only shows its least time. */

@@ -2,7 +2,7 @@
 
 import {
   continueTraffic,
-  fewestFailures,
+  minFailures,
   recallTraffic,
   type Stretch,
   type Traffic,
@@ -31,7 +31,7 @@ export interface ConnectionList {
 /** Milliseconds between two readings, and for all that follows the last one. */
 const interval: number = 1_000
 const reserve: number = 3_000
-const mostReadings: number = 7
+const maxReadings: number = 7
 
 export async function followConnections(
   list: ConnectionList,
@@ -68,7 +68,7 @@ async function followHandshakes(
   const memory = await recallTraffic<KeptHandshakes>('ipvs-handshakes', probes, deadline)
   const times = new Map(findTimes(connections))
   // Only new connections show the timeouts. Without them, the old ones would look young.
-  const mayLackNew: boolean = connections.filter(isUnanswered).length >= 2 * fewestFailures
+  const mayLackNew: boolean = connections.filter(isUnanswered).length >= 2 * minFailures
   for (const [state, seconds] of mayLackNew ? times : [])
     times.set(state, Math.max(seconds, memory.own?.times?.[state] ?? 0))
   const aged: readonly PoolEntries[] = mayLackNew ? sortEntries(services, connections, times) : pools
@@ -91,7 +91,7 @@ async function followLifetimes(
   )
   const stretches = new Map<string, Stretch[]>()
   const began: number = deadline.elapsed()
-  for (let at = 0; at < mostReadings && watched.size > 0 && remaining(deadline) > interval + reserve; at++) {
+  for (let at = 0; at < maxReadings && watched.size > 0 && remaining(deadline) > interval + reserve; at++) {
     if (at > 0) await pause(interval, deadline)
     const seconds: number = (deadline.elapsed() - began) / 1000
     const connections: readonly Connection[] | undefined = await readAgain()

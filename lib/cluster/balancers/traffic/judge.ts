@@ -20,7 +20,7 @@ import {
 } from '@lvs/checks/balancers'
 import { compareDenials, compareFailures, compareTimes, type Member } from './outliers.ts'
 import { scaleTraffic } from './select.ts'
-import { factors, fewest, type Verdict } from './verdict.ts'
+import { factors, min, type Verdict } from './verdict.ts'
 
 /** What the site file can set. */
 export interface TrafficLimits {
@@ -149,7 +149,7 @@ function judgeTime(traffic: Traffic, { limits, since }: TrafficQuestion): Verdic
   if (minMs === undefined || !showsStatus(traffic)) return undefined
   // The site file limits the usual time, which half of the answers need.
   const limit: number = limits.slowMs !== undefined && slowShare === undefined ? medianShare : usualLimit
-  const harm = findHarm(traffic, { limit, since, slow: { minMs, minRequests: fewest.ofPool } })
+  const harm = findHarm(traffic, { limit, since, slow: { minMs, minRequests: min.ofPool } })
   return (
     harm && {
       kind: 'slow',

@@ -17,7 +17,7 @@ import {
   usualLimit,
   type Window,
 } from '@lvs/checks/balancers'
-import { factors, fewest, type Verdict, type Witness } from './verdict.ts'
+import { factors, min, type Verdict, type Witness } from './verdict.ts'
 
 export interface Member {
   readonly server: Server
@@ -44,7 +44,7 @@ export function compareFailures(
   const isShared = ({ traffic: { rejected } }: Member): boolean =>
     rejected !== undefined && rejected.code === harm.failure?.code && rejected.share > shareOf(harm) / 2
   if (others.some(isShared)) return undefined
-  const isClear: boolean = rest.requests >= fewest.ofSiblings && outliers.length === suspects.length
+  const isClear: boolean = rest.requests >= min.ofSiblings && outliers.length === suspects.length
   return isClear ? describeOutliers('failed', whole, outliers, siblings) : undefined
 }
 
@@ -75,7 +75,7 @@ export function compareDenials(members: readonly Member[], limit: number): Verdi
 
 export function compareTimes(members: readonly Member[], whole: Traffic): Verdict | undefined {
   const { source } = whole
-  const enough: number = source === 'own requests' ? fewest.ofOwn : fewest.ofServer
+  const enough: number = source === 'own requests' ? min.ofOwn : min.ofServer
   const least: number = source === 'counters' || source === 'lifetimes' ? 2 * slowMs : slowMs
   const find = ({ traffic, since }: Member, minMs: number = least, share?: number): Harm | undefined =>
     findHarm(traffic, { limit: usualLimit, share, since, slow: { minMs, minRequests: enough } })
@@ -98,7 +98,7 @@ export function compareTimes(members: readonly Member[], whole: Traffic): Verdic
 function hasQuickLog({ traffic }: Server): boolean {
   const log: Traffic | undefined = traffic?.find(({ source }) => source === 'log')
   const { ms = slowMs, requests = 0 } = log ? sumPresent(log, 10) : {}
-  return ms < slowMs && requests >= fewest.ofPool
+  return ms < slowMs && requests >= min.ofPool
 }
 
 interface Split {

@@ -28,4 +28,4 @@ export interface Verdict {
 /** An outlier has so many times the failures or the time of its siblings, and a slow pool of its own past. */
 export const factors = { failed: 4, slow: 10 }
 /** The requests that show that siblings work, that a server is slow, and that a pool is. */
-export const fewest = { ofSiblings: 5, ofServer: 5, ofOwn: 3, ofPool: 20 }
+export const min = { ofSiblings: 5, ofServer: 5, ofOwn: 3, ofPool: 20 }

@@ -23,9 +23,9 @@ type Answer = Omit<Reply, 'id'>
 
 /** A reader must name its `limit` within this time. */
 const startMs: number = 60_000
-const longestOrder: number = 1_000_000
+const maxOrderLength: number = 1_000_000
 /** Bytes. More than each limit of a reader. */
-const longestOutput: number = 33_000_000
+const maxOutputLength: number = 33_000_000
 /** O_PATH, which Node does not name. */
 const onlyPath: number = 0o10000000
 /** Each start costs the keeper more than arping needs. So one shell starts three, and ends each output with a zero byte. */
@@ -88,7 +88,7 @@ export function obeyOrders(channel: Socket, kill?: () => void): void {
   channel.setEncoding('utf8').on('data', (part: string) => {
     const lines: string[] = (rest + part).split('\n')
     rest = lines.pop() ?? ''
-    if (rest.length > longestOrder) channel.destroy()
+    if (rest.length > maxOrderLength) channel.destroy()
     else for (const line of lines) void obey(line)
   })
   channel.on('error', () => undefined)
@@ -117,7 +117,7 @@ async function runFixed(command: string, signal: AbortSignal, starter: string[] 
   if (rights === undefined || path === undefined) return refused
   const words: string[] = rights === 'root' ? argv : [...giveOnly('net_raw'), ...starter, path, ...argv]
   // Before version 251, systemctl prints times only with the abbreviation of a time zone.
-  const options = { env: { ...environment, TZ: 'UTC' }, cwd: '/', maxBuffer: longestOutput, signal }
+  const options = { env: { ...environment, TZ: 'UTC' }, cwd: '/', maxBuffer: maxOutputLength, signal }
   return new Promise(resolve =>
     execFile(rights === 'root' ? path : 'setpriv', words, options, (error, stdout, stderr) =>
       resolve({ code: error === null ? 0 : (error.code ?? null), signal: error?.signal, stdout, stderr }),
@@ -136,7 +136,7 @@ async function askHaproxy(path: string, signal: AbortSignal): Promise<Answer> {
     let stdout: string = ''
     for await (const part of socket) {
       stdout += part
-      if (stdout.length > longestOutput) break
+      if (stdout.length > maxOutputLength) break
     }
     return { code: 0, stdout }
   } finally {

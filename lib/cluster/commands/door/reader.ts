@@ -10,7 +10,7 @@ import { admitCall, type Loaders } from '../ssh/allowed.ts'
 import { makeReaderProbes } from './probes.ts'
 
 /** Bytes. Linux allows an argument of 128 KiB. */
-const longestRequest: number = 1_000_000
+const maxRequestLength: number = 1_000_000
 
 /** `lvs-checks door --read USER`: the keeper starts it, with the connection as stdin and stdout. */
 export async function runReader(
@@ -51,10 +51,10 @@ function greetCaller(): void {
 
 /** @throws RangeError if it is invalid */
 function readRequest(): DoorRequest {
-  const bytes: Buffer = Buffer.allocUnsafe(longestRequest)
+  const bytes: Buffer = Buffer.allocUnsafe(maxRequestLength)
   let size: number = 0
-  for (let read = 1; read > 0 && size < longestRequest; size += read)
-    read = readSync(0, bytes, size, longestRequest - size, null)
+  for (let read = 1; read > 0 && size < maxRequestLength; size += read)
+    read = readSync(0, bytes, size, maxRequestLength - size, null)
   return parseRequest(bytes.toString('utf8', 0, size))
 }
 

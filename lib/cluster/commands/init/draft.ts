@@ -39,9 +39,9 @@ export interface Draft {
 }
 
 /** A site file must not be larger than its reader allows. */
-export const mostEntries: number = 2_000
+export const maxEntries: number = 2_000
 /** The services in one call of an agent. */
-const mostAsked: number = 100
+const maxAsked: number = 100
 
 /**
  * Examines what the directors have described.
@@ -60,12 +60,12 @@ export async function draftSite(
   const servers = listRealServers(directors, balanced, site, new Set())
   const ports = listLocalPorts(
     // The site file can name a program only on a VIP that VRRP moves.
-    listVips(directors, [], site).slice(0, mostEntries),
+    listVips(directors, [], site).slice(0, maxEntries),
     new Set(balanced.flatMap(({ service }) => (service.kind === 'address' ? service.address : []))),
     directors.flatMap(({ description }) => description?.listening ?? []),
   )
   const keyOf = ({ vip, port }: LocalPort): string => formatEndpoint(vip, port)
-  const trees = await askForTrees(directors, ports.slice(0, mostAsked).map(keyOf), reached, context)
+  const trees = await askForTrees(directors, ports.slice(0, maxAsked).map(keyOf), reached, context)
   const pools = trees.flatMap(each => each.pools)
   const passedOn: Set<string> = listPassedOn(trees)
   const unusedPools: UnusedPools = selectUnusedPools(pools)
@@ -77,11 +77,11 @@ export async function draftSite(
     isPassedOn: passedOn.has(keyOf(each)),
     isBackEnd: !each.isBound && backEndPorts.has(each.port),
   }))
-  const first = <Item>(all: readonly Item[]): Item[] => all.slice(0, mostEntries)
+  const first = <Item>(all: readonly Item[]): Item[] => all.slice(0, maxEntries)
   const agents: string[] = addressesOf(directors)
   const serverAddresses: string[] = first(servers).flatMap(({ addresses }) => addresses)
   const [services, hostNames, monitoring] = await Promise.all([
-    findServices(first(balanced), local.slice(0, Math.max(0, mostEntries - balanced.length)), context),
+    findServices(first(balanced), local.slice(0, Math.max(0, maxEntries - balanced.length)), context),
     findHostNames(serverAddresses, context),
     site.transport === 'nrpe' ? findOwnAddresses(agents, deadline) : [],
   ])
@@ -110,7 +110,7 @@ export async function draftSite(
     unreachable,
     services,
     unusedPools,
-    isCut: Math.max(vips.length, servers.length, balanced.length + local.length) > mostEntries,
+    isCut: Math.max(vips.length, servers.length, balanced.length + local.length) > maxEntries,
   }
 }
 

@@ -3,7 +3,7 @@ import { renderLine } from '@lvs/plugin/runner'
 import { clean, count, joinWords, quoteWord } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import { flow } from '#site/plan/advice.ts'
-import { type Draft, mostEntries } from './draft.ts'
+import { type Draft, maxEntries } from './draft.ts'
 import type { SiteEntry } from './entry.ts'
 
 const aboutUnreachable: string =
@@ -87,7 +87,7 @@ interface Written {
   readonly needsSsh: boolean
 }
 
-const mostListed: number = 10
+const maxListed: number = 10
 
 /** What init has found, what the user should decide, and the next command. */
 export function renderReport(draft: Draft, written: Written): string {
@@ -130,18 +130,18 @@ export function describeDraft(draft: Draft): string[] {
   const cutOff = unreachable.length === 0 ? [] : [{ key: 'unreachable-hosts', note: aboutUnreachable }]
   const { certain, doubtful } = draft.unusedPools
   const pools = [
-    ...(certain.length === 0 ? [] : [{ key: joinWords(certain, mostListed), note: aboutUnused }]),
-    ...(doubtful.length === 0 ? [] : [{ key: joinWords(doubtful, mostListed), note: `${aboutDoubtful}.` }]),
+    ...(certain.length === 0 ? [] : [{ key: joinWords(certain, maxListed), note: aboutUnused }]),
+    ...(doubtful.length === 0 ? [] : [{ key: joinWords(doubtful, maxListed), note: `${aboutDoubtful}.` }]),
   ]
   const notes = [...vips, ...cutOff, ...pools, ...services].flatMap(({ key, note }) =>
     note === undefined ? [] : `  ${key}: ${note}`,
   )
   return [
     ...listFound(draft).flatMap(([noun, names]) =>
-      names.length === 0 ? [] : `${noun}s: ${joinWords(names, mostListed)}`,
+      names.length === 0 ? [] : `${noun}s: ${joinWords(names, maxListed)}`,
     ),
-    ...(isCut ? [`The file lists only the first ${mostEntries} entries of each section.`] : []),
-    ...(notes.length === 0 ? [] : ['', 'decide in the file:', ...notes.slice(0, mostListed)]),
-    ...(notes.length > mostListed ? [`  and ${notes.length - mostListed} more`] : []),
+    ...(isCut ? [`The file lists only the first ${maxEntries} entries of each section.`] : []),
+    ...(notes.length === 0 ? [] : ['', 'decide in the file:', ...notes.slice(0, maxListed)]),
+    ...(notes.length > maxListed ? [`  and ${notes.length - maxListed} more`] : []),
   ]
 }

@@ -13,7 +13,7 @@ import type { Format } from './files.ts'
 import { allowedHosts } from './write/nrpe.ts'
 import { aboutBothUsers } from './write/sudoers.ts'
 
-const mostLines = 10
+const maxLines = 10
 
 export function renderNotes(notes: readonly string[]): string {
   return notes.map(note => `Note: ${clean(note)}\n`).join('')
@@ -83,8 +83,8 @@ function describeSudoUsers(plan: Plan, site: Site): string {
 
 function listLines(advice: readonly Advice[]): string[] {
   const lines = advice.flatMap(each => each.lines).map(line => `  ${line}`)
-  const left = lines.length - mostLines
-  return left > 1 ? [...lines.slice(0, mostLines), `  # … and ${left} more`] : lines
+  const left = lines.length - maxLines
+  return left > 1 ? [...lines.slice(0, maxLines), `  # … and ${left} more`] : lines
 }
 
 /** NRPE refuses the monitoring host until its address is known. It is probably this one. */

@@ -1,6 +1,6 @@
 import type { Terminal } from './terminal.ts'
 
-const mostTries: number = 3
+const maxTries: number = 3
 
 /** The passwords for sudo. They exist only in the memory of this process. */
 export class Passwords {
@@ -18,7 +18,7 @@ export class Passwords {
    * @param rejected how many answers this sudo has rejected
    */
   async find(host: string, rejected: number): Promise<string | undefined> {
-    if (rejected >= mostTries) return undefined
+    if (rejected >= maxTries) return undefined
     const known: string | undefined = rejected === 0 ? (this.#byHost.get(host) ?? this.#common) : undefined
     const start: string = rejected === 0 ? '' : `sudo on ${host} has rejected the password. `
     const question = `${start}Password for sudo on ${host}${this.#common === undefined ? ' and the other hosts' : ''}:`

@@ -90,11 +90,11 @@ export async function collect(child: ChildProcessWithoutNullStreams): Promise<Om
   }
 }
 
-export function listLastLines(text: string, most: number = 15): string[] {
+export function listLastLines(text: string, max: number = 15): string[] {
   return text
     .split(/\r?\n/)
     .filter(line => line.trim() !== '')
-    .slice(-most)
+    .slice(-max)
 }
 
 function explainSudo({ name }: Machine, message: string, prompts: number): Refusal {

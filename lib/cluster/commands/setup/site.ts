@@ -19,7 +19,7 @@ import { findDirector, type NamedDirector } from './directors.ts'
 import { locateRecords } from './record.ts'
 import type { Session } from './session.ts'
 
-const mostFiles: number = 100_000
+const maxFiles: number = 100_000
 
 /** The site file of the cluster. */
 export interface SiteFile {
@@ -41,7 +41,7 @@ export async function findSiteFile(
   const name: string = cluster ?? emptySite.cluster
   const usual: string = join(siteFolder, `${name}.yaml`)
   const found: SiteFile[] = []
-  const names = await probes.listFolder(siteFolder, mostFiles)
+  const names = await probes.listFolder(siteFolder, maxFiles)
   if (!names.ok && names.kind !== 'missing')
     throw new Refusal(names.text, [
       fix('Let your user read this folder', `sudo setfacl -m u:$USER:rx ${siteFolder}`),

@@ -9,7 +9,7 @@ import { stayWord } from '#core/ssh-call.ts'
 import { forwardToDoor } from './forward.ts'
 
 /** Bytes. Linux allows a variable of 128 KiB. */
-const longestCommand: number = 130_000
+const maxCommandLength: number = 130_000
 
 /**
  * Like forwardToDoor(), but it also answers the further calls of serve. It returns for the last one, or ends the process.
@@ -40,9 +40,9 @@ export async function forwardCalls(
 
 /** undefined at the end of the input, and for a command that is too long. serve sends one command at a time. */
 function readCommand(): string | undefined {
-  const bytes: Buffer = Buffer.allocUnsafe(longestCommand)
-  for (let size = 0, read = 1; read > 0 && size < longestCommand; ) {
-    read = readSync(0, bytes, size, longestCommand - size, null)
+  const bytes: Buffer = Buffer.allocUnsafe(maxCommandLength)
+  for (let size = 0, read = 1; read > 0 && size < maxCommandLength; ) {
+    read = readSync(0, bytes, size, maxCommandLength - size, null)
     size += read
     const end: number = bytes.subarray(0, size).indexOf(0)
     if (end >= 0) return bytes.toString('utf8', 0, end)

@@ -46,11 +46,11 @@ export async function withProgress<Result>(
   }
 }
 
-const mostNames = 8
+const maxNames = 8
 
 /** `waiting for lvs2, 192.0.2.10:80 and 3 more (2 s)` */
 function describeWaiting(names: readonly string[], seconds: number, width: number): string {
-  for (let count = Math.min(mostNames, names.length); count > 0; count--) {
+  for (let count = Math.min(maxNames, names.length); count > 0; count--) {
     const more = count < names.length ? ` and ${names.length - count} more` : ''
     const line = `waiting for ${names.slice(0, count).map(clean).join(', ')}${more} (${seconds} s)`
     // No character takes more columns than bytes.

@@ -7,7 +7,7 @@ import { type Launch, searchPath } from './launch.ts'
 import type { ScriptRun } from './run.ts'
 import type { CheckingScript } from './scripts.ts'
 
-const mostLines = 40
+const maxLines = 40
 
 function print(exitCode: Result['exitCode'], lines: readonly string[]): Result {
   return { exitCode, stdout: `${lines.map(line => shorten(clean(line), 400)).join('\n')}\n` }
@@ -22,7 +22,7 @@ export function renderRefusal({ text, hint = [] }: Pick<Failure, 'text' | 'hint'
 
 export function renderList(scripts: readonly CheckingScript[], path: string): Result {
   if (scripts.length === 0) return print(exitCodes.OK, [`${path} has no vrrp_script and no MISC_CHECK.`])
-  const width: number = scripts.reduce((most, { name }) => Math.max(most, name.length), 0)
+  const width: number = scripts.reduce((max, { name }) => Math.max(max, name.length), 0)
   const rows: string[] = scripts.map(({ name, words, users }) => {
     const instances: string = joinWords(users?.map(({ instance }) => instance) ?? []) || 'no instance'
     return `${name.padEnd(width)}  ${words[0]} (${users === undefined ? 'MISC_CHECK' : `tracked by ${instances}`})`
@@ -110,8 +110,8 @@ function describeEffects(
 
 function listOutput({ output }: ScriptRun): string[] {
   const lines: string[] = output.total === 0 ? [] : output.bytes.toString().replace(/\n$/, '').split('\n')
-  const isCut: boolean = output.isCut || lines.length > mostLines
-  return [...lines.slice(0, mostLines), ...(isCut ? [`… (${output.total} bytes in all)`] : [])]
+  const isCut: boolean = output.isCut || lines.length > maxLines
+  return [...lines.slice(0, maxLines), ...(isCut ? [`… (${output.total} bytes in all)`] : [])]
 }
 
 /** Programs read these variables by themselves. */

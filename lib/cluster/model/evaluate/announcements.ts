@@ -24,7 +24,7 @@ import type { Problem } from '../problem.ts'
 import { isUnheard } from './moved-addresses.ts'
 
 /** Seconds for which a router of Cisco keeps an ARP entry. */
-const longestEntry = 4 * 3_600
+const maxEntrySeconds = 4 * 3_600
 /** Seconds. In an ordinary failover, both directors change their roles within this time. */
 const handOver = 5
 
@@ -79,7 +79,7 @@ function guessSplit(vips: readonly Vip[], holder: Director, { began }: Snapshot)
     return [...instances].flatMap(([other, { past }]) =>
       other !== holder.name &&
       past?.idle?.isExact &&
-      past.idle.seconds < Math.min(age - handOver, longestEntry)
+      past.idle.seconds < Math.min(age - handOver, maxEntrySeconds)
         ? { address, other, seconds: past.idle.seconds }
         : [],
     )

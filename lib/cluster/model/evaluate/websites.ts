@@ -37,7 +37,7 @@ type Group = NonEmpty<Visit>
 type SeenCertificate = NonNullable<WebsiteAnswer['certificate']>
 
 /** A broken agent must not keep the judge busy. */
-const mostProblems: number = 50
+const maxProblems: number = 50
 
 export function judgeWebsites(facts: Facts): Problem[] {
   const { snapshot } = facts
@@ -46,7 +46,7 @@ export function judgeWebsites(facts: Facts): Problem[] {
   const isPlanned = indexDowntimes(snapshot, facts)
   const findAtVip = indexCertificates(visits)
   const group = (some: readonly Visit[], identify: (visit: Visit) => unknown): Group[] =>
-    groupAlike(some, each => `${each.standby} ${isPlanned(each)} ${identify(each)}`).slice(0, mostProblems)
+    groupAlike(some, each => `${each.standby} ${isPlanned(each)} ${identify(each)}`).slice(0, maxProblems)
   const { atVip = [], onStandby = [] } = Object.groupBy(visits, each =>
     each.standby ? 'onStandby' : 'atVip',
   )

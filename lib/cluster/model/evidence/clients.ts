@@ -2,11 +2,11 @@
 
 import {
   countIdle,
-  fewestFailures,
   freshSeconds,
   listPoolNames,
   listServing,
-  longestLookSeconds,
+  maxRunIntervalSeconds,
+  minFailures,
   ownRequests,
   type Pool,
   presentSeconds,
@@ -45,7 +45,7 @@ const maxWebsiteWindow: number = 100
 export function readTraffic(
   traffic: Traffic,
   context: TrafficContext,
-  maxWindow: number = longestLookSeconds,
+  maxWindow: number = maxRunIntervalSeconds,
 ): Entry {
   const { requests, failed, seconds } = sumPresent(traffic)
   const layer = traffic.source === 'connections' ? 'connection' : 'answer'
@@ -85,7 +85,7 @@ function rateTraffic(
 }
 
 export function isFailing(stretch: Stretch): boolean {
-  return stretch.failed >= fewestFailures && shareOf(stretch) >= usualLimit
+  return stretch.failed >= minFailures && shareOf(stretch) >= usualLimit
 }
 
 /** Sums the last minute, up to its last requests. */

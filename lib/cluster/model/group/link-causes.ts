@@ -30,7 +30,7 @@ const ofSomeServers: readonly Part[] = [
 /** A problem of these parts hurts all VIPs, even if it names one. */
 const forAllVips: readonly Part[] = ['host', 'reach', 'way', 'health check', 'gateway']
 /** Services and VIPs of one host. A broken agent must not keep the judge busy, so its further symptoms get no cause. */
-const mostFollowed = 5_000
+const maxFollowed = 5_000
 
 /** Finds the possible causes of each problem. */
 export function linkCauses(problems: readonly Problem[], parts: Parts): Map<Problem, Need[]> {
@@ -56,7 +56,7 @@ export function linkCauses(problems: readonly Problem[], parts: Parts): Map<Prob
     const named = naming.filter(cause => cause !== symptom && isNamed(cause, symptom))
     if (symptom.shows === undefined && named.length === 0 && symptom.peer === undefined) return []
     const before = followed.get(symptom.host) ?? 0
-    if (before >= mostFollowed) return []
+    if (before >= maxFollowed) return []
     const shares = listShares(symptom)
     followed.set(symptom.host, before + shares.length)
     return shares.map(share => {

@@ -1,6 +1,6 @@
 /** Follows each source from run to run, so that a lost source differs from one that the cluster has never had. */
 
-import { longestLookSeconds, type TrafficSource } from '@lvs/checks/balancers'
+import { maxRunIntervalSeconds, type TrafficSource } from '@lvs/checks/balancers'
 import { orderBy, unique } from '@lvs/checks/core'
 import { shorten } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
@@ -62,7 +62,7 @@ function findSuccessor(
   { host, subject: name, last, after }: Sighting,
   { snapshot, evidence }: Facts,
 ): HostSource | undefined {
-  const isRecent: boolean = after !== undefined || snapshot.ended - last < longestLookSeconds * 1000
+  const isRecent: boolean = after !== undefined || snapshot.ended - last < maxRunIntervalSeconds * 1000
   if (!isRecent || !name.startsWith('the access log ')) return undefined
   const blind = evidence.sources.find(
     each => each.host === host && each.hidesRequests && (each.isPartial || !each.isReadable),

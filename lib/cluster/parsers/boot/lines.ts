@@ -5,14 +5,14 @@ export interface Line {
   readonly place: string
 }
 
-const longestLine = 2_000
+const maxLineLength = 2_000
 
 /** A `#` only starts a comment at the beginning of a line, as for systemd, ifupdown and cron. */
 export function listLines(text: string, path: string): Line[] {
   let begun = ''
   return text.split('\n').flatMap((raw, at) => {
     if (/^[#;]/.test(raw.trimStart())) return []
-    const joined: string = `${begun}${raw.trimEnd()}`.slice(0, longestLine)
+    const joined: string = `${begun}${raw.trimEnd()}`.slice(0, maxLineLength)
     begun = joined.endsWith('\\') ? `${joined.slice(0, -1)} ` : ''
     const plain: string = joined.replace(/\s+/g, ' ').trim()
     return begun === '' && plain !== '' ? { text: plain, place: `${path}:${at + 1}` } : []

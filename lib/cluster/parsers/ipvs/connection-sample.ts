@@ -33,7 +33,7 @@ export interface ConnectionSample {
 const settling = 6
 /** An agent may read its list so much later than another one. */
 const lateness = 15
-const mostPrints = 1_000
+const maxPrints = 1_000
 
 /** What two directors need to compare their lists of connections, from the text of `/proc/net/ip_vs_conn_sync`. */
 export function summarizeConnections(
@@ -59,7 +59,7 @@ export function summarizeConnections(
   })
   return {
     prints:
-      established.length + recent.length > mostPrints
+      established.length + recent.length > maxPrints
         ? undefined
         : [
             ...established.map(each => print(each, isIdle(each) ? 'idle' : 'busy')),
@@ -75,7 +75,7 @@ export function summarizeConnections(
     remembered: [...Map.groupBy(parseTemplates(text), ({ server }) => server)].map(([server, clients]) => [
       formatPlace(server),
       clients.length,
-      clients.reduce((most, { left }) => Math.max(most, left), 0),
+      clients.reduce((max, { left }) => Math.max(max, left), 0),
     ]),
   }
 }
@@ -93,9 +93,9 @@ const usualTimeouts: Readonly<Record<string, number>> = { ESTABLISHED: 900, FIN_
 function measureSilence(all: readonly Connection[]): (connection: Connection) => number {
   const timeouts = new Map<string, number>()
   for (const [state, own] of Map.groupBy(all, each => each.state)) {
-    const most = own.reduce((longest, { left }) => Math.max(longest, left), 0)
+    const max = own.reduce((longest, { left }) => Math.max(longest, left), 0)
     const usual = Object.hasOwn(usualTimeouts, state) ? (usualTimeouts[state] ?? 0) : 0
-    timeouts.set(state, most > 0.85 * usual && most <= usual ? usual : Math.ceil(most / 10) * 10)
+    timeouts.set(state, max > 0.85 * usual && max <= usual ? usual : Math.ceil(max / 10) * 10)
   }
   return ({ state, left }) => (timeouts.get(state) ?? left) - left
 }

@@ -9,7 +9,7 @@ const standardRequests: readonly RegExp[] = [
 const usualWords: RegExp =
   /keepalived|heartbeat|health|check|status|stats|version|request|hello|world|alive|ready|probe|there|ping|pong|echo|test|info|get|are|you|ok/gi
 /** So few printable characters, among so few other bytes, are a command or a magic number, not a password. */
-const mostUnknown = { characters: 4, bytes: 12 } as const
+const maxUnknown = { characters: 4, bytes: 12 } as const
 
 /**
  * The part of a DNS_CHECK or UDP_CHECK that may appear in a description, a generated file and a command line. A payload may
@@ -31,7 +31,5 @@ function isPublic(hex: string): boolean {
     .toString('latin1')
     .replace(usualWords, '')
     .replace(/[\s\0]/g, '')
-  return (
-    unknown.length <= mostUnknown.bytes && unknown.replace(/[^!-~]/g, '').length <= mostUnknown.characters
-  )
+  return unknown.length <= maxUnknown.bytes && unknown.replace(/[^!-~]/g, '').length <= maxUnknown.characters
 }

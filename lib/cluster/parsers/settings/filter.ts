@@ -16,7 +16,7 @@ const managed: RegExp =
   /\b(?:f2b|fail2ban|crowdsec|sshguard|keepalived|kube-|cali-|cilium|cni-|docker(?!-user))/i
 
 /** A longer chain only shows that it has changed. */
-const mostRules: number = 300
+const maxRules: number = 300
 const fewBans: number = 10
 
 /** @param networks those of this host. A ban of a neighbour counts, because that may be a director. */
@@ -46,7 +46,7 @@ export function listFilterSettings(ruleset: Ruleset, networks: readonly string[]
     // A table appears as soon as somebody lists it, so an empty chain that accepts is not a setting.
     return [
       ...(chain.base?.drops ? [{ name: `${name} policy`, value: 'DROP' }] : []),
-      ...(rules.length > mostRules ? [summarize()] : rules),
+      ...(rules.length > maxRules ? [summarize()] : rules),
     ]
   })
 }

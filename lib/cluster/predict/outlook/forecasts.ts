@@ -11,7 +11,7 @@ import { predictFailures } from '../failures.ts'
 import { formatLongestGap, hasMoved, nameHolders } from '../moves.ts'
 import { type Prediction, stateOf } from '../prediction.ts'
 
-const mostNames = 3
+const maxNames = 3
 
 /** Plays every single failure from the present state, as `lvs-checks what-if` does. */
 export function listForecasts(cluster: Cluster): Forecast[] {
@@ -77,7 +77,7 @@ function describeConditions(same: readonly Prediction[]): string {
 
 function describeServers(same: readonly Prediction[], kind: string): string {
   const names = same.map(({ question }) => question.host)
-  if (names.length > mostNames) return `one of ${names.length} ${kind} dies`
+  if (names.length > maxNames) return `one of ${names.length} ${kind} dies`
   return `${names.join(' or ')} dies`
 }
 
@@ -87,7 +87,7 @@ function describeDirectorResult(prediction: Prediction): string {
   const holders = new Set(vips.filter(hasMoved).flatMap(each => nameHolders(each) ?? []))
   if (holders.size === 0) return prediction.outcome
   const gap = formatLongestGap(vips)
-  return `${withVerb([...holders], 'takes', 'take', mostNames)} over${gap === undefined ? '' : ` within ${gap}`}`
+  return `${withVerb([...holders], 'takes', 'take', maxNames)} over${gap === undefined ? '' : ` within ${gap}`}`
 }
 
 function describeServerResult(first: Prediction, same: readonly Prediction[], kind: string): string {

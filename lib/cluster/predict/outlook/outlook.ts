@@ -14,7 +14,7 @@ import { findGap } from '../moves.ts'
 import { listUnseen, type Prediction } from '../prediction.ts'
 import { findCause, unpredictable } from '../words.ts'
 
-const mostConditions = 10
+const maxConditions = 10
 
 /** These reasons lie in the way in which one tracker is used. They are the same weakness on each director. */
 const ofTracker: readonly (ReasonId | undefined)[] = [
@@ -54,7 +54,7 @@ export function makeOutlook(
     failures: played.length,
     unsafe: countFailures(['WARNING', 'CRITICAL']),
     unknown: countFailures(['UNKNOWN']),
-    longestGap: gaps.length === 0 ? undefined : gaps.reduce((most, each) => Math.max(most, each)),
+    longestGap: gaps.length === 0 ? undefined : gaps.reduce((max, each) => Math.max(max, each)),
     weaknesses: groupAlike(worstFirst, identify).map(join),
     unseen: listUnseen(predictions).slice(0, gapLimit),
   }
@@ -86,7 +86,7 @@ function join(sightings: NonEmpty<Sighting>): Weakness {
     ...first.concern,
     // A test compares the ids of all concerns with the rules.
     rule: first.concern.rule as FailoverRule,
-    conditions: conditions.slice(0, mostConditions),
+    conditions: conditions.slice(0, maxConditions),
     failures: conditions.length,
     about: { ...about, host: about.host ?? first.prediction.question.host },
     keys: unique(sightings.map(({ concern }) => keyOf(concern))),

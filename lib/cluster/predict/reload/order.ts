@@ -22,12 +22,12 @@ export interface Sequence {
 }
 
 /** With more directors, only two orders are tried. */
-const mostPermuted = 3
+const maxPermuted = 3
 
 /** The best order comes first. Of equal ones, that which begins with the standbys. */
 export function rankOrders(reloads: readonly Reload[], cluster: Cluster): Sequence[] {
   const sorted = reloads.toSorted((one, other) => compareHeld(one, other, cluster))
-  const orders = sorted.length > mostPermuted ? [sorted, sorted.toReversed()] : permute(sorted)
+  const orders = sorted.length > maxPermuted ? [sorted, sorted.toReversed()] : permute(sorted)
   return orders.map(order => playOrder(order, cluster)).toSorted(compare)
 }
 

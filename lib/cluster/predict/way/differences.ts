@@ -32,7 +32,7 @@ function listHandovers(moves: readonly Move[], { findVip, settings }: Cluster): 
   )
 }
 
-const mostShown: number = 3
+const maxShown: number = 3
 
 /** Sentences for whoever plans a failover. standby.ts judges those on the path of the clients. */
 export function describeDifferences(moves: readonly Move[], cluster: Cluster): string[] {
@@ -43,10 +43,10 @@ export function describeDifferences(moves: readonly Move[], cluster: Cluster): s
       .compare(settings.of(holder), settings.of(host))
       .differences.filter(({ kind }) => kind !== 'ipvs')
     const lines = all
-      .slice(0, mostShown)
+      .slice(0, maxShown)
       .map(each => `a difference: ${describeDifference(each, holder, host, ended)}`)
-    const rest: string = `${count(all.length - mostShown, 'more difference')}: ${writeCommandLine('diff', naming)}`
-    return all.length > mostShown ? [...lines, rest] : lines
+    const rest: string = `${count(all.length - maxShown, 'more difference')}: ${writeCommandLine('diff', naming)}`
+    return all.length > maxShown ? [...lines, rest] : lines
   })
 }
 

@@ -41,16 +41,16 @@ export function judgeWays(cluster: Cluster, aftermath: Aftermath): Concern[] {
   return [...objections, ...own]
 }
 
-const mostListed: number = 4
+const maxListed: number = 4
 
 function addVouching(
   { actions, test: how = 'Test a failover once. If it works' }: HopReason,
   names: readonly string[],
   vips: readonly string[],
 ): Action[] {
-  const all: readonly string[] = names.length > mostListed && vips.length > 0 ? vips : names
-  const quoted: string[] = all.slice(0, mostListed).map(each => `"${each}"`)
-  const line: string = `failover-tested: [${quoted.join(', ')}${all.length > mostListed ? ', …' : ''}]`
+  const all: readonly string[] = names.length > maxListed && vips.length > 0 ? vips : names
+  const quoted: string[] = all.slice(0, maxListed).map(each => `"${each}"`)
+  const line: string = `failover-tested: [${quoted.join(', ')}${all.length > maxListed ? ', …' : ''}]`
   const test: Action = fix(`${how}, write into the site file: ${line}`)
   return [...actions, actions.length > 0 ? orElse(test) : test]
 }

@@ -46,7 +46,7 @@ const otherFiles: readonly string[] = [
 ]
 
 /** A VIP script is short. */
-const mostLocal = { files: 300, bytes: 16_000 }
+const maxLocal = { files: 300, bytes: 16_000 }
 
 /** The kernel finds its hardware, and a container gets its veth from outside. */
 export const isGiven = ({ kind = 'veth' }: Interface): boolean => kind === 'veth'
@@ -194,11 +194,11 @@ async function startDormant(known: Known, begin: Begin, programs: Programs): Pro
   for (const name of [
     ...services.initScripts.keys(),
     ...known.scripts,
-    ...local.flat().slice(0, mostLocal.files),
+    ...local.flat().slice(0, maxLocal.files),
   ]) {
     const about = called.has(name) ? undefined : await files.describe(name)
     const reason = services.initScripts.has(name) ? 'init script disabled' : 'not called'
-    if (about?.ok && about.value.size <= mostLocal.bytes)
+    if (about?.ok && about.value.size <= maxLocal.bytes)
       await programs.run([name, 'start'], begin(name, { reason, name }), 'caller')
   }
 }

@@ -33,7 +33,7 @@ export interface Obstacle extends Omit<Flaw, 'reason'> {
   readonly isUnused?: true
 }
 
-const mostEffects = 300_000
+const maxEffects = 300_000
 
 /** All that a boot does, in the order in which the agent has found it. */
 export class Effects {
@@ -41,7 +41,7 @@ export class Effects {
 
   add(changes: readonly Change[], { task, place, isSure, obstacle }: Origin): void {
     for (const each of changes)
-      if (each.kind !== 'mention' || this.all.length < mostEffects)
+      if (each.kind !== 'mention' || this.all.length < maxEffects)
         this.all.push({ ...each, task, place, isSure: isSure && !each.isUnsure, obstacle })
   }
 

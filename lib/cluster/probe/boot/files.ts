@@ -26,7 +26,7 @@ export interface Unread {
   readonly problem: Failure
 }
 
-const most = { files: 5_000, bytes: 30_000_000, names: 10_000 }
+const max = { files: 5_000, bytes: 30_000_000, names: 10_000 }
 const bytesOfLine = 100
 
 /** Reads the files of a boot within limits, and keeps a list of those that it could not read. */
@@ -54,10 +54,10 @@ export class BootFiles {
 
   /** In latin1. undefined for a program in machine code too. Without a topic, a failure does not matter. */
   async read(path: string, topic?: Topic): Promise<string | undefined> {
-    if (this.#texts.size > most.files || this.#bytes > most.bytes || this.deadline.signal.aborted) {
+    if (this.#texts.size > max.files || this.#bytes > max.bytes || this.deadline.signal.aborted) {
       const text = this.deadline.signal.aborted
         ? 'the time was too short to read all files of the boot'
-        : `the boot has too many files: the limit is ${most.files} files and ${formatSize(most.bytes)}`
+        : `the boot has too many files: the limit is ${max.files} files and ${formatSize(max.bytes)}`
       const problem = failure('timeout', text)
       this.unread.set('', { topic: 'units', problem })
       return undefined
@@ -67,7 +67,7 @@ export class BootFiles {
     if (!text.ok) this.#note(path, topic, text)
     if (!text.ok || text.value === undefined) return undefined
     for (const each of listPastedLines(decodeBytes(text.value)))
-      if (this.pasted.size < most.files) this.pasted.set(`${path}:${each.line}`, each)
+      if (this.pasted.size < max.files) this.pasted.set(`${path}:${each.line}`, each)
     // Each use makes an object for each line.
     this.#bytes += text.value.length + bytesOfLine * text.value.split('\n').length
     return text.value
@@ -97,7 +97,7 @@ export class BootFiles {
 
   async list(folder: string, topic?: Topic): Promise<readonly string[]> {
     const known = this.#folders.get(folder)
-    const names = known ?? (await this.limitedProbes.listFolder(folder, most.names))
+    const names = known ?? (await this.limitedProbes.listFolder(folder, max.names))
     this.#folders.set(folder, names)
     if (!names.ok) this.#note(folder, topic, names)
     return valueIfOk(names) ?? []

@@ -12,7 +12,7 @@ import type { BootFiles } from './files.ts'
 const ofNetworkd: readonly string[] = ['/etc', '/run', '/usr/lib', '/lib'].map(
   root => `${root}/systemd/network`,
 )
-const mostProfiles = 100
+const maxProfiles = 100
 
 /** For each interface, systemd-networkd only applies the first file that matches. */
 export async function startNetworkd(
@@ -152,11 +152,11 @@ export async function startNetworkManager(service: Origin, programs: Programs): 
     for (const path of await files.expand('/etc/NetworkManager/system-connections/*', 'network'))
       effects.mentionFile((await files.read(path, 'network')) ?? '', path, service)
   const all = parseConnections(listed ?? '')
-  if (all.length > mostProfiles) files.noteExcess('network', mostProfiles, 'profiles of NetworkManager')
+  if (all.length > maxProfiles) files.noteExcess('network', maxProfiles, 'profiles of NetworkManager')
   const fields =
     'connection.interface-name,ipv4.method,ipv4.addresses,ipv6.addresses,ipv4.gateway,ipv6.gateway'
   const profiles = []
-  for (const each of all.slice(0, mostProfiles)) {
+  for (const each of all.slice(0, maxProfiles)) {
     const shown: string =
       (await files.ask('nmcli', '-e', 'no', '-g', fields, 'connection', 'show', each.uuid)) ?? ''
     const [name, method, ...values] = shown.split('\n')

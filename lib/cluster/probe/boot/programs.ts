@@ -18,7 +18,7 @@ const lostPlace = /^\/(?:proc|sys|dev|run|var\/run|var\/lock|tmp)\//
 const systemFolder = /^(?:\/usr)?\/s?bin$/
 const shells = /^(?:ba|da)?sh$/
 const harmless = /^(?::|true|echo|printf|logger|touch|mkdir|cd|umask|log_\w+_msg)$/
-const mostSteps = 50_000
+const maxSteps = 50_000
 
 /** What the programs of a boot do. It knows the forms that the tests have booted, and only notes the words of all others. */
 export class KnownPrograms implements Programs {
@@ -42,8 +42,8 @@ export class KnownPrograms implements Programs {
 
   /** false if scripts call each other without an end. */
   takeStep(): boolean {
-    if (++this.#steps === mostSteps) this.files.noteExcess('scripts', mostSteps, 'steps in its scripts')
-    return this.#steps < mostSteps && !this.files.deadline.signal.aborted
+    if (++this.#steps === maxSteps) this.files.noteExcess('scripts', maxSteps, 'steps in its scripts')
+    return this.#steps < maxSteps && !this.files.deadline.signal.aborted
   }
 
   runLine(text: string, call: BootCall): Promise<Status> {

@@ -18,7 +18,7 @@ const folders: readonly string[] = [
   ...['/usr/local/lib', '/usr/lib', '/lib'].map(root => `${root}/systemd/system`),
 ]
 const runlevels: readonly string[] = ['2', '3', '4', '5'].map(level => `/etc/rc${level}.d`)
-const mostUnits = 2_000
+const maxUnits = 2_000
 
 /**
  * The services of a host, and which of them a boot starts. It follows the files, because systemd only knows those that
@@ -130,7 +130,7 @@ export class Services {
     const [usual, graphical] = [await this.load('default.target'), await this.load('graphical.target')]
     const queue = new Set(['default.target', 'multi-user.target'])
     if (usual?.identity === graphical?.identity) queue.add('graphical.target')
-    for (const name of queue.values().take(mostUnits)) {
+    for (const name of queue.values().take(maxUnits)) {
       const unit = await this.load(name)
       if (unit === undefined || unit.isMasked) continue
       this.started.set(name, unit)
@@ -139,7 +139,7 @@ export class Services {
     }
     for (const folder of await this.#files.expand('/etc/systemd/system/*.*.*s', 'units'))
       for (const name of await this.#files.list(folder)) this.possible.add(name)
-    if (queue.size > mostUnits) this.#files.noteExcess('units', mostUnits, 'enabled units')
+    if (queue.size > maxUnits) this.#files.noteExcess('units', maxUnits, 'enabled units')
   }
 
   async #readInitScripts(): Promise<void> {

@@ -45,8 +45,8 @@ export interface Member {
 type Pools = ReadonlyMap<string, SimulatedPool>
 
 /** A short line can configure a huge range of addresses, each with all real servers. */
-const mostPools = 20_000
-const mostMembers = 1_000_000
+const maxPools = 20_000
+const maxMembers = 1_000_000
 
 const known = new WeakMap<DescribedModel, WeakMap<object, WeakMap<object, Pools>>>()
 const absent = {}
@@ -70,7 +70,7 @@ function makePools(
   let members = 0
   for (const block of model.virtualServers) {
     for (const service of servicesOf(block)) {
-      if (pools.size >= mostPools || members >= mostMembers) return pools
+      if (pools.size >= maxPools || members >= maxMembers) return pools
       const key = formatService(service)
       members += block.realServers.length + 1
       if (pools.has(key)) continue

@@ -16,8 +16,8 @@ export function timeToNotice(
     const times = (real?.checkers ?? []).flatMap(each => timeToFail(each, each[first]) ?? [])
     if (times.length === 0) return undefined
     const least = times.reduce((all, each) => Math.min(all, each.least), Infinity)
-    const most = times.reduce((all, each) => Math.min(all, each.most), Infinity)
-    if (last === undefined || most > last.most) last = { least, most }
+    const max = times.reduce((all, each) => Math.min(all, each.most), Infinity)
+    if (last === undefined || max > last.most) last = { least, most: max }
   }
   return last
 }
@@ -30,9 +30,9 @@ function timeToFail(checker: DescribedChecker, wait: number | undefined): Second
 
 /** With alpha: how long it takes until the first of these real servers has passed all its health checks. */
 export function timeToAdmit(members: readonly Member[], first: 'delayLoop' | 'warmup'): Seconds | undefined {
-  const most = members.reduce((soonest, { real }) => {
+  const max = members.reduce((soonest, { real }) => {
     const wait = (real?.checkers ?? []).reduce((all, each) => Math.max(all, each[first] ?? Infinity), 0)
     return Math.min(soonest, wait)
   }, Infinity)
-  return Number.isFinite(most) ? { least: 0, most } : undefined
+  return Number.isFinite(max) ? { least: 0, most: max } : undefined
 }

@@ -34,7 +34,7 @@ import {
 } from './site-typing.ts'
 
 /** A file may have thousands of doubtful values. */
-const mostNotes = 5
+const maxNotes = 5
 
 /**
  * Reads a site file for generated files, which need all settings.
@@ -86,9 +86,9 @@ export function readSiteForChecks(text: string, file: string, home?: string): Si
     throw locate(cause ?? { at, problem: `invalid YAML: ${error.message}`, hint })
   }
   const written: unknown = toValue(document, refuse)
-  const doubts: PlacedMistake[] = mistyped.slice(0, mostNotes)
+  const doubts: PlacedMistake[] = mistyped.slice(0, maxNotes)
   const doubt = (path: Path, problem: string): void => {
-    if (doubts.length < mostNotes) doubts.push(place(path, problem))
+    if (doubts.length < maxNotes) doubts.push(place(path, problem))
   }
   const value: unknown = adapt(written, readShape(), [], {
     folder: dirname(file),
@@ -163,7 +163,7 @@ function validate(
       if (skippable === undefined) throw refuse(issue)
       return skippable
     })
-    skipped.push(...issues.slice(0, mostNotes).map(refuse))
+    skipped.push(...issues.slice(0, maxNotes).map(refuse))
     if (settings.filter(path => removeSetting(value, path)).length === 0) throw skipped[0]
   }
 }

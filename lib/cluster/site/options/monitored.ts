@@ -12,13 +12,13 @@ export interface Generated {
 }
 
 /** Nagios limits the length of a command line. */
-const mostHashes = 200
+const maxHashes = 200
 const hashLength = 4
 
 /** The value of `--generated`. */
 export function writeGenerated(format: Generated['format'], layout: Layout): string {
   const hashes = listParts(layout).map(hash).toSorted()
-  return `${format}:${hashes.length > mostHashes ? `-${hash(hashes.join(''))}` : hashes.join('')}`
+  return `${format}:${hashes.length > maxHashes ? `-${hash(hashes.join(''))}` : hashes.join('')}`
 }
 
 export function readGenerated(text: string): Generated | undefined {

@@ -40,10 +40,10 @@ const zones: Readonly<Record<string, readonly number[]>> = {
   ...{ msk: [3], ist: [1, 2, 5.5], hkt: [8], jst: [9], kst: [9], aest: [10], aedt: [11] },
 }
 const hourMs: number = 3_600_000
-const longestText: number = 100
+const maxTextLength: number = 100
 
 export function readPastedTime(written: string): Reading {
-  const text: string = written.slice(0, longestText).trim().toLowerCase().replace(/\s+/g, ' ')
+  const text: string = written.slice(0, maxTextLength).trim().toLowerCase().replace(/\s+/g, ' ')
   const [whole = '', hours, minutes, seconds, half, zone] = clockPattern.exec(text) ?? []
   const [hour = 0, minute = 0, second = 0] = [hours, minutes, seconds ?? 0].map(Number)
   if (!(hour <= (half ? 12 : 23) && minute < 60 && second < 60)) return undefined

@@ -148,7 +148,7 @@ interface Entry {
   readonly server: TableServer
 }
 
-const mostEntries = 5_000
+const maxEntries = 5_000
 
 export function listIpvsSamples(cluster: Cluster): ClusterSample[] {
   const withRoles = new Set(
@@ -170,10 +170,10 @@ export function listIpvsSamples(cluster: Cluster): ClusterSample[] {
 
 /** A large cluster first loses the entries of its standbys, then those that are up. */
 function chooseEntries(all: readonly Entry[]): readonly Entry[] {
-  if (all.length <= mostEntries) return all
+  if (all.length <= maxEntries) return all
   const active = all.filter(({ table }) => table.isActive)
-  if (active.length <= mostEntries) return active
-  return active.filter(({ server }) => !server.isUp).slice(0, mostEntries)
+  if (active.length <= maxEntries) return active
+  return active.filter(({ server }) => !server.isUp).slice(0, maxEntries)
 }
 
 function listTableSamples(table: Table, isRoleKnown: boolean): ClusterSample[] {

@@ -17,7 +17,7 @@ import { indexRates, type RatesOfParts } from '../rates.ts'
 import { type ClusterSample, listKnown, listRateSamples } from './families.ts'
 
 /** A larger cluster first loses the series of its single servers, and then those of its standbys. */
-const mostParts: number = 5_000
+const maxParts: number = 5_000
 
 const numbers: Readonly<Record<Seen, boolean | undefined>> = { yes: true, no: false, unknown: undefined }
 
@@ -26,9 +26,9 @@ export function listTreeSamples(cluster: Cluster): ClusterSample[] {
   const rates: RatesOfParts = indexRates(cluster)
   const all = services.flatMap(({ key, branches }) => branches.map(branch => ({ ...branch, service: key })))
   const pools: Pool[] = all.flatMap(each => each.pools)
-  const hasServers: boolean = sumOf(pools, ({ servers }) => servers.length) <= mostParts
+  const hasServers: boolean = sumOf(pools, ({ servers }) => servers.length) <= maxParts
   return all.flatMap(branch => {
-    if (pools.length > mostParts && !branch.isActive) return []
+    if (pools.length > maxParts && !branch.isActive) return []
     const labels: Labels = { host: branch.director, service: branch.service }
     return [
       ...listWebsiteSamples(branch, labels, unusedPools, rates),

@@ -7,8 +7,8 @@ import { listStepLines, type NextStep } from '../words/steps.ts'
 /** Nagios removes or replaces these by default, its mail command misreads a backslash, and `…` shows a cut. */
 const fragile = /[`~$&|'"<>;\\\u2026]/
 
-const longestStep = 200
-const mostCommands = 3
+const maxStepLength = 200
+const maxCommands = 3
 
 /** A text that every monitoring system passes on as it is. */
 export function makeRobust(text: string): string {
@@ -70,10 +70,10 @@ function joinRobustly(words: string, command?: string): string | undefined {
   const step: string = removeFragile(words) + numberCommands(commands)
   // Words may contain a line to write, but their apostrophes and semicolons do not matter.
   const isRobust: boolean = ![words.replace(/[';]/g, ''), ...commands].some(each => fragile.test(each))
-  return isRobust && commands.length <= mostCommands && step.length <= longestStep ? step : undefined
+  return isRobust && commands.length <= maxCommands && step.length <= maxStepLength ? step : undefined
 }
 
 function pointTo(status: string): string {
-  const isUsable: boolean = !fragile.test(status) && status.length < longestStep - 50
+  const isUsable: boolean = !fragile.test(status) && status.length < maxStepLength - 50
   return `run on the monitoring host: ${isUsable ? status : 'lvs-checks status'}`
 }

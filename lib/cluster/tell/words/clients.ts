@@ -15,7 +15,7 @@ import { keyForClients } from '#site/plan/address-index.ts'
 import { beginSentence } from './first-line.ts'
 
 /** The first sentence of a notification leaves room for its cause. */
-const longestList = 45
+const maxListLength = 45
 const shortList = 23
 
 /** A sentence about clients. */
@@ -146,7 +146,7 @@ export function listTargets(targets: readonly Target[]): string {
       : []),
   ]
   return (
-    choices.find(({ length }) => length <= longestList || distinct.length === 1) ??
+    choices.find(({ length }) => length <= maxListLength || distinct.length === 1) ??
     `${names[0]} and ${count(distinct.length - 1, `more ${noun}`)}`
   )
 }

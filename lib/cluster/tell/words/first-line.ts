@@ -4,14 +4,14 @@ import type { NonEmpty } from '@lvs/checks/core'
 import {
   type Folded,
   fold,
-  longestFirstLine,
+  maxFirstLineLength,
   separateBrackets,
   splitSentences,
   upperFirst,
 } from '@lvs/plugin/text'
 
 /** The characters that remain after the longest beginning of a line. */
-export const usualRoom: number = longestFirstLine - 'LVS CLUSTER CRITICAL - '.length
+export const usualRoom: number = maxFirstLineLength - 'LVS CLUSTER CRITICAL - '.length
 
 /** With less room, a part of a cause would only confuse. */
 const leastRoom: number = 35

@@ -88,7 +88,7 @@ function describeOwnServices({ services, directors: [director] }: Cluster): stri
     : [`its IPVS table has ${count(table.size, 'virtual server')}`]
 }
 
-const mostRemarks = 3
+const maxRemarks = 3
 
 /** Explains uneven shares in the picture. A standby has only copies of the connections, and maintenance needs no remark. */
 export function describeShares({ directors, services, planned, index }: Cluster): string[] {
@@ -103,5 +103,5 @@ export function describeShares({ directors, services, planned, index }: Cluster)
         index.nameOf(address) === address ? text : `${index.nameOf(address)} at ${text}`,
       ),
     )
-  return unique(texts).toSorted().slice(0, mostRemarks)
+  return unique(texts).toSorted().slice(0, maxRemarks)
 }

@@ -10,7 +10,7 @@ import { writeCommandLine } from '#site/options/command-line.ts'
 import { type Line, makeLines } from './budget.ts'
 import { describeGap } from './gaps.ts'
 
-const mostShown = 3
+const maxShown = 3
 
 export function describeOutlook(
   outlook: RestingOutlook | undefined,
@@ -19,7 +19,7 @@ export function describeOutlook(
   if (outlook === undefined) return []
   const { weaknesses, unseen } = outlook
   const command = writeCommandLine('what-if', naming)
-  const rest = weaknesses.length - mostShown
+  const rest = weaknesses.length - maxShown
   const more = rest > 0 ? `${count(rest, 'more weakness', 'more weaknesses')} and ` : ''
   const describe = (weakness: Weakness): string => {
     const urgent: Action[] = adviseWeakness(weakness, command).filter(({ isLasting }) => !isLasting)
@@ -34,7 +34,7 @@ export function describeOutlook(
     return !isListed && !faults.some(({ hurtsUsers }) => hurtsUsers)
   }
   return [
-    ...makeLines('weakness', weaknesses.slice(0, mostShown).map(describe)),
+    ...makeLines('weakness', weaknesses.slice(0, maxShown).map(describe)),
     ...makeLines('remark', weaknesses.length === 0 ? [] : [`see ${more}each failure: ${command}`]),
     ...unseen.map((gap): Line => ({ kind: isNews(gap) ? 'gap' : 'detail', text: describeGap(gap) })),
   ]

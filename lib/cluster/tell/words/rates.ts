@@ -8,7 +8,7 @@ import type { OwnTree, Parts } from '#model/parts.ts'
 import { listActiveTrees } from '#model/traffic.ts'
 import { indexSharing, measureTraffic, type Rates } from '../rates.ts'
 
-const mostLines: number = 200
+const maxLines: number = 200
 
 /** `39 req/s`, `6 conn/min` */
 export function formatRate({ unit, perSecond }: Rates): string | undefined {
@@ -45,8 +45,8 @@ export function listRateLines(cluster: Parts): string[] {
   const trees: readonly OwnTree[] = listActiveTrees(cluster)
   const findSharing = indexSharing(trees.flatMap(({ pools }) => pools))
   const lines: string[] = trees.flatMap(tree => describeTree(tree, findSharing))
-  const rest: number = lines.length - mostLines
-  return rest <= 0 ? lines : [...lines.slice(0, mostLines), `${count(rest, 'more line')}: use --output json`]
+  const rest: number = lines.length - maxLines
+  return rest <= 0 ? lines : [...lines.slice(0, maxLines), `${count(rest, 'more line')}: use --output json`]
 }
 
 function describeTree(tree: OwnTree, findSharing: (pool: Pool) => readonly Pool[]): string[] {

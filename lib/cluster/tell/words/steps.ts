@@ -127,7 +127,7 @@ function adviseLoading({ cause, alike }: Fault, { directors }: Cluster): NextSte
   )
 }
 
-const mostGroups = 4
+const maxGroups = 4
 
 /** The actions of the checks. Each host gets those of all its findings, and hosts with the same commands share them. */
 function listOwnSteps({ cause, alike, consequences, absorbed = [] }: Fault, cluster: Cluster): NextStep[] {
@@ -154,7 +154,7 @@ function listOwnSteps({ cause, alike, consequences, absorbed = [] }: Fault, clus
   })
   const groups = groupAlike(hints, ({ actions }) => actions.map(({ command }) => command).join())
   const isRepair = ({ kind, command, isElsewhere }: Action) => kind === 'fix' && command && !isElsewhere
-  return groups.slice(0, mostGroups).flatMap((group, number) => {
+  return groups.slice(0, maxGroups).flatMap((group, number) => {
     const own: Hint = group[0].actions
     if (number > 0 && !own.some(isRepair)) return []
     const where = isLocal ? ` on ${joinWords(group.map(({ host }) => host))}` : ''

@@ -152,7 +152,7 @@ export function describeUnprovenHarm(cluster: Cluster, isBrief: boolean): string
     : [`${describeChange(change, cluster.ended)}. This may be why ${signs[sign]}`]
 }
 
-const mostRecent: number = 3
+const maxRecent: number = 3
 
 /** Whoever asks by hand may know of a fault that no check sees. */
 export function describeRecent(cluster: Cluster): string[] {
@@ -160,9 +160,9 @@ export function describeRecent(cluster: Cluster): string[] {
   const changes = listChanges(settings.listHosts(), ended - incubation, cluster)
     .filter(({ kind, name }) => kind !== 'listener' && name !== 'start')
     .sort((one, other) => other.until - one.until)
-  const lines: string[] = changes.slice(0, mostRecent).map(each => describeChange(each, ended))
+  const lines: string[] = changes.slice(0, maxRecent).map(each => describeChange(each, ended))
   const command: string = writeCommandLine('diff', [...naming, '--since', recently])
-  return changes.length > mostRecent
-    ? [...lines, `${count(changes.length - mostRecent, 'more change')}: ${command}`]
+  return changes.length > maxRecent
+    ? [...lines, `${count(changes.length - maxRecent, 'more change')}: ${command}`]
     : lines
 }

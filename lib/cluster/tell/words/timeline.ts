@@ -63,14 +63,14 @@ export function makeTimeline(cluster: Cluster, seconds: number): Timeline {
   return { moments: all.sort((one, other) => one.time - other.time), remarks }
 }
 
-const mostOfLook: number = 3
+const maxPerSnapshot: number = 3
 
 /** A change of a setting has the time of its reload, or else that of the look which has found it. */
 function listEdits(since: number, cluster: Cluster): Moment[] {
   return listAllChanges(since, cluster).flatMap(all =>
-    all.slice(0, mostOfLook).map((each, at) => {
+    all.slice(0, maxPerSnapshot).map((each, at) => {
       const { hosts, loaded, until } = each
-      const rest: number = at === mostOfLook - 1 ? all.length - mostOfLook : 0
+      const rest: number = at === maxPerSnapshot - 1 ? all.length - maxPerSnapshot : 0
       const edit: string = describeEdit({ ...each, loaded: undefined }, cluster.ended)
       const more: string = rest > 0 ? `, and ${count(rest, 'more change')}` : ''
       return {

@@ -28,7 +28,7 @@ const reasons: Readonly<Record<SkippedWebsite['reason'], string>> = {
   unknown: 'the check does not know a valid request',
 }
 
-const mostRemarks: number = 5
+const maxRemarks: number = 5
 
 /** undefined if all answers are from this look. */
 function describeOldest(visits: readonly Visit[], { began, ended }: Cluster): string | undefined {
@@ -88,21 +88,21 @@ export function describeWebsites(cluster: Cluster): Line[] {
   ]
   const gaps: string[] = [
     ...unreached
-      .slice(0, mostRemarks)
+      .slice(0, maxRemarks)
       .map(({ service, standby, reason }) =>
         standby === undefined
           ? `not checked: the websites of ${shortenKey(service)}: ${reason}`
           : `not checked: the certificates of the websites of ${shortenKey(service)} on ${standby}: ${reason}`,
       ),
     ...groupAlike(unproven, each => `${each.standby} ${describeFailure(each)}`)
-      .slice(0, mostRemarks)
+      .slice(0, maxRemarks)
       .map(own =>
         own[0].standby === undefined
           ? `not checked: ${list(own)}: the request has never worked (${describeFailure(own[0])}). ${addUrl}`
           : `not checked: the certificate of ${list(own)} on ${own[0].standby}: ${describeFailure(own[0])}`,
       ),
     ...groupAlike(resting, describeFailure)
-      .slice(0, mostRemarks)
+      .slice(0, maxRemarks)
       .map(
         own =>
           `not checked: ${list(own)}: after ${describeFailure(own[0])}, the check only asks once an hour. ${addUrl}`,

@@ -2,7 +2,7 @@ import { address, configurationSchema, list, path, port, type TypeOf, word } fro
 import * as z from 'zod'
 import type { Outline } from '#simulation/reload/outline.ts'
 import { actions, flag, lenient, managerSchema, text } from '../fields.ts'
-import { mostListed } from './most-listed.ts'
+import { maxListed } from './max-listed.ts'
 
 /** A later agent may add keys. Any other change needs a new number. */
 export const descriptionFormat = 1
@@ -43,11 +43,11 @@ export const sentSchema = z.object({
   withoutKeepalived: z.enum(['as declared', 'no trace']).optional().catch('as declared'),
   hostName: word,
   /** Without its VIPs, and without those of the loopback and of a single link. */
-  addresses: list(address, mostListed.addresses),
+  addresses: list(address, maxListed.addresses),
   /** Its open TCP ports, except those of the loopback. `0.0.0.0` and `::` stand for all addresses. */
-  listening: list(z.object({ address, port }), mostListed.listening),
+  listening: list(z.object({ address, port }), maxListed.listening),
   /** Those ports on each address that HAProxy or nginx leads to back ends. Absent before 0.11.0. */
-  proxied: list(port, mostListed.listening).optional(),
+  proxied: list(port, maxListed.listening).optional(),
   /**
    * The ports at which its proxy has no website for a request without a name, each with the name or the path of one that it has.
    * Without both, the port has no website at all, as one for statistics. Absent before 0.12.0.
@@ -55,15 +55,15 @@ export const sentSchema = z.object({
   withoutDefault: lenient(
     list(
       z.object({ address: address.optional(), port, name: word.optional(), path: word.optional() }),
-      mostListed.listening,
+      maxListed.listening,
     ),
   ),
   /** As withoutSecrets() returns it. `global.version` is the version of its keepalived. */
   model: configurationSchema,
   /** Those in the network namespace of its keepalived. Absent if they are unknown or too many, and before 0.10.0. */
-  interfaces: list(word, mostListed.interfaces).optional(),
+  interfaces: list(word, maxListed.interfaces).optional(),
   /** Those of its files. Absent before 0.10.0, and if the description would be too long. */
-  mistakes: list(mistake, mostListed.mistakes).optional(),
+  mistakes: list(mistake, maxListed.mistakes).optional(),
   /** As packOutline() writes it. Absent before 0.10.0, and if the description would be too long. */
   outline: z.string().optional(),
 })

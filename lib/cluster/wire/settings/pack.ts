@@ -23,7 +23,7 @@ type Row = readonly (string | number | undefined)[]
 
 const flags = ['isOwn', 'isItem', 'isOrdered', 'isOptional'] as const
 const deepest: number = 12
-const longestCell: number = 500
+const maxCellLength: number = 500
 
 /** undefined above the limit. The distances of the lines repeat, unlike their numbers. */
 export function packSettings(settings: readonly Setting[]): string | undefined {
@@ -56,8 +56,8 @@ function packRows(rows: readonly Row[]): string | undefined {
   if (rows.length > clusterLimits.settings) return undefined
   const writeCell = (cell: Row[number] = ''): string | number => {
     if (typeof cell === 'number') return cell
-    const isLong: boolean = cell.length > longestCell
-    return (isLong ? withChecksum(cell.slice(0, longestCell - 10) + omission, cell) : cell).replace(
+    const isLong: boolean = cell.length > maxCellLength
+    return (isLong ? withChecksum(cell.slice(0, maxCellLength - 10) + omission, cell) : cell).replace(
       /[\t\n]/g,
       ' ',
     )
@@ -95,7 +95,7 @@ export class Unpacker {
     const lines: string[] = text === '' ? [] : text.split('\n', clusterLimits.settings + 1)
     this.#rows -= lines.length
     if (lines.length > clusterLimits.settings) return undefined
-    return lines.map(line => line.split('\t', 10).map(cell => cell.slice(0, longestCell)))
+    return lines.map(line => line.split('\t', 10).map(cell => cell.slice(0, maxCellLength)))
   }
 }
 

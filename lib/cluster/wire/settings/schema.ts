@@ -31,8 +31,8 @@ const section = z.object({
 /** The settings from one source. */
 export type Section = TypeOf<typeof section>
 
-export const mostSections: number = 60
-export const sectionsSchema = z.array(section).max(mostSections)
+export const maxSections: number = 60
+export const sectionsSchema = z.array(section).max(maxSections)
 
 export const hostPastSchema = z.object({
   host: name,
@@ -41,7 +41,7 @@ export const hostPastSchema = z.object({
   /** These sections are only known since a later time. */
   later: z
     .array(z.object({ name, since: time }))
-    .max(mostSections)
+    .max(maxSections)
     .optional(),
   /** As packChanges() writes it. */
   journal: packed.optional(),

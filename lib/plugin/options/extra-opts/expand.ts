@@ -17,8 +17,8 @@ interface Syntax {
   readonly replaces?: readonly string[]
 }
 
-const mostSections = 20
-const mostEntries = 1_000
+const maxSections = 20
+const maxEntries = 1_000
 const otherFamily: Readonly<Record<string, string>> = { 'use-ipv4': 'use-ipv6', 'use-ipv6': 'use-ipv4' }
 
 /**
@@ -59,13 +59,13 @@ async function readEntries(
 ): Promise<IniResult<readonly FileEntry[]>> {
   const { kind } = commonOptions['extra-opts']
   const locators = given.flatMap(({ name, value = '' }) => (name === 'extra-opts' && kind.parse(value)) || [])
-  if (locators.length > mostSections) return failure(`use at most ${mostSections} sections`)
+  if (locators.length > maxSections) return failure(`use at most ${maxSections} sections`)
   let entries: readonly FileEntry[] = []
   for (const locator of locators) {
     const section = await readSection(locator, defaults, files)
     if (!section.ok) return section
     entries = entries.concat(section.value)
-    if (entries.length > mostEntries) return failure(`use at most ${mostEntries} options`)
+    if (entries.length > maxEntries) return failure(`use at most ${maxEntries} options`)
   }
   return success(entries)
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseJournal } from '../../../../lib/checks/parsers/log/parse-journal.ts'
-import { longestText } from '../../../../lib/checks/parsers/log/parse-text.ts'
+import { maxTextLength } from '../../../../lib/checks/parsers/log/parse-text.ts'
 
 const second = 1_795_600_000
 const entry = (message: unknown, more: Readonly<Record<string, unknown>> = {}) =>
@@ -38,8 +38,8 @@ test('decodes bytes, skips a message without text, takes the first of two, trunc
   expect(texts(entry([0xff, 0x41]))).toEqual(['\ufffdA'])
   expect(texts(entry(null), entry({ a: 1 }), entry(7))).toEqual([])
   expect(texts(entry(['one', 'two']))).toEqual(['one'])
-  expect(texts(entry('x'.repeat(100_000)))[0]).toHaveLength(longestText)
-  expect(texts(entry(Array.from({ length: 100_000 }, () => 65)))[0]).toHaveLength(longestText)
+  expect(texts(entry('x'.repeat(100_000)))[0]).toHaveLength(maxTextLength)
+  expect(texts(entry(Array.from({ length: 100_000 }, () => 65)))[0]).toHaveLength(maxTextLength)
 })
 
 test('skips truncated lines and lines that are not JSON', () => {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
-import { longestText, parseDmesg, parseText } from '../../../../lib/checks/parsers/log/parse-text.ts'
+import { maxTextLength, parseDmesg, parseText } from '../../../../lib/checks/parsers/log/parse-text.ts'
 
 const clock = { now: Date.parse('2026-11-25T10:05:00Z'), offsets: [0] }
 const time = Date.parse('2026-11-25T10:00:00Z')
@@ -101,7 +101,7 @@ describe('hostile text', () => {
   const head = 'Nov 25 10:00:00 d1 Keepalived_vrrp[31]: '
 
   test('truncates a long line', () => {
-    expect(parse(head + 'x'.repeat(1_000_000))[0]?.text.length).toBeLessThanOrEqual(longestText)
+    expect(parse(head + 'x'.repeat(1_000_000))[0]?.text.length).toBeLessThanOrEqual(maxTextLength)
   })
 
   test.each([
@@ -113,7 +113,7 @@ describe('hostile text', () => {
     ['a process id that is too large', 'Nov 25 10:00:00 d1 Keepalived[99999999999999999999]: x'],
   ])('accepts %s', (_, line) => {
     expect(() => parse(line)).not.toThrow()
-    expect(parse(line).every(each => each.text.length <= longestText)).toBe(true)
+    expect(parse(line).every(each => each.text.length <= maxTextLength)).toBe(true)
   })
 })
 

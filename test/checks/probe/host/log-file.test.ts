@@ -210,8 +210,8 @@ describe('the limits of docs/reference/logs.md', () => {
       const text = row(5, 'crash') + noise.repeat(Math.floor(bytes / noise.length) - 1)
       return pack(text + row(4, 'x'.repeat(bytes - text.length - row(4, '', 'cron[5]').length), 'cron[5]'))
     }
-    const most = 16 * 1024 * 1024
-    expect([await hasCrash({ log: flood(most) }), await hasCrash({ log: flood(most + 1) })]).toEqual([
+    const max = 16 * 1024 * 1024
+    expect([await hasCrash({ log: flood(max) }), await hasCrash({ log: flood(max + 1) })]).toEqual([
       true,
       false,
     ])

@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync } from 'node:fs'
 import { createServer, type Socket } from 'node:net'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { longestGoodbyeMs } from '../../../../lib/cluster/commands/serve/nagios/pause.ts'
+import { maxGoodbyeMs } from '../../../../lib/cluster/commands/serve/nagios/pause.ts'
 import { busyMs } from '../../../../lib/cluster/commands/serve/nagios/query-socket.ts'
 import { startServe } from '../../../integration/monitoring-systems/serve.ts'
 import { runBinary } from '../../../support/binary.ts'
@@ -15,9 +15,7 @@ describe('lvs-checks serve', () => {
       new URL('../../../../packaging/systemd/lvs-checks@.service', import.meta.url),
       'utf8',
     )
-    expect(Number(/^TimeoutStopSec=(\d+)$/m.exec(unit)?.[1]) * 1000).toBeGreaterThan(
-      busyMs + longestGoodbyeMs,
-    )
+    expect(Number(/^TimeoutStopSec=(\d+)$/m.exec(unit)?.[1]) * 1000).toBeGreaterThan(busyMs + maxGoodbyeMs)
   })
 
   test('reports a folder that cannot be made', async () => {

@@ -8,12 +8,12 @@ import { makeFolder } from '../../../support/temporary.ts'
 import { until } from '../../../support/until.ts'
 import { registry } from './bad-checks.ts'
 
-function makeRunner(most = 2, thread: WorkerOptions = {}) {
+function makeRunner(max = 2, thread: WorkerOptions = {}) {
   const lines: string[] = []
   const note = (line: string) => void lines.push(line)
   const file = new URL('./bad-checks.ts', import.meta.url)
   const start = (options: object) => new Worker(file, { ...options, execArgv: [], ...thread })
-  const runner = new Runner(registry, { checks: most, threads: most }, start, { event: note, seldom: note })
+  const runner = new Runner(registry, { checks: max, threads: max }, start, { event: note, seldom: note })
   const run = async (words: string) =>
     (await runner.run({ name: 'bad', words: words.split(' '), signal: new AbortController().signal })).stdout
   return { run, lines, runner }

@@ -65,8 +65,8 @@ export async function mutateIpvs(ask: Ask): Promise<Mutation[]> {
       ...varyNumber(Number(weight)).map(other =>
         edit('weight', `-e ${service} ${server} ${method} -w ${other}`, ['weight', `${other}`]),
       ),
-      ...[1, 5000].map(most =>
-        edit('threshold', `-e ${service} ${server} ${method} -x ${most}`, ['threshold'], ['uthreshold']),
+      ...[1, 5000].map(max =>
+        edit('threshold', `-e ${service} ${server} ${method} -x ${max}`, ['threshold'], ['uthreshold']),
       ),
     ],
   )

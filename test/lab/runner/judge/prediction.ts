@@ -3,7 +3,7 @@ import { findGap, listFailures, type Predicted, predictStop } from '../predictio
 import type { Recording } from '../recordings.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Flaw } from './flaw.ts'
-import { judgeVerdict, longestGaps } from './verdict.ts'
+import { judgeVerdict, maxGaps } from './verdict.ts'
 
 export async function comparePrediction(scenario: Scenario, recording: Recording): Promise<Flaw[]> {
   const { prediction } = scenario.expect
@@ -38,7 +38,7 @@ function* compareVerdict(scenario: Scenario, recording: Recording, predicted: Pr
   const verdict: Predicted['verdict'] = awaitsLeader(predicted) ? 'degraded' : predicted.verdict
   if (verdict === 'cannot tell' || (verdict === 'not safe') !== (result === 'fail'))
     yield `the verdict is "${verdict}", but the clients ${result}`
-  else if (verdict !== 'not safe') yield* compareLosses(scenario, recording, longestGaps[verdict], 0)
+  else if (verdict !== 'not safe') yield* compareLosses(scenario, recording, maxGaps[verdict], 0)
 }
 
 function awaitsLeader({ verdict, concerns }: Predicted): boolean {

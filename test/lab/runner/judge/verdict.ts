@@ -4,7 +4,7 @@ import type { Clients, Recording } from '../recordings.ts'
 import type { Scenario } from '../scenario.ts'
 
 /** The longest gap in seconds that each good verdict allows. */
-export const longestGaps = { safe: 30, degraded: 120 } as const
+export const maxGaps = { safe: 30, degraded: 120 } as const
 
 export interface JudgedVerdict {
   readonly verdict: Verdict
@@ -34,12 +34,12 @@ export async function judgeVerdict(
 function findHarm(clients: Clients, { predictions }: Answered, isPlanned: boolean): JudgedVerdict['harm'] {
   const { result, traffic = {}, broken = 0, deadFlows = 0, wereFailing = [] } = clients
   const wait: number = Math.max(...Object.values(traffic).map(({ longestWait }) => longestWait))
-  if (result === 'fail' || wait > longestGaps.degraded) return 'outage'
+  if (result === 'fail' || wait > maxGaps.degraded) return 'outage'
   if (deadFlows > 0) return 'loss'
   const mayLose: boolean = !isPlanned || predictions.some(each => findGap(each) > 0)
   const mayBreak: boolean = !isPlanned && predictions.some(each => each.brokenConnections !== 0)
   const hasLost: boolean = Object.entries(traffic).some(
     ([name, { lost }]) => lost > 0 && !wereFailing.includes(name),
   )
-  return wait > longestGaps.safe || (hasLost && !mayLose) || (broken > 0 && !mayBreak) ? 'loss' : 'none'
+  return wait > maxGaps.safe || (hasLost && !mayLose) || (broken > 0 && !mayBreak) ? 'loss' : 'none'
 }

@@ -41,9 +41,9 @@ interface Span {
   readonly now: number
 }
 
-const mostLogs: number = 500
+const maxLogs: number = 500
 const maxDescriptors: number = 5_000
-const fewestBytes: number = 4_096
+const minBytes: number = 4_096
 /** Seconds that a look sees of the busiest log, and of one with failures. */
 const reach = { least: 2, most: 65 }
 /** With less free space, nginx may have lost lines. */
@@ -73,14 +73,14 @@ export function chooseLogs(sites: readonly Site[], isNeeded: (site: Site) => boo
       for (const place of places) taken.add(place)
       return log
     })
-    .slice(0, mostLogs)
+    .slice(0, maxLogs)
 }
 
 /** A log without a line of the last minutes proves nothing, because nginx may be unable to write it. */
 export async function readLogEnds(request: EndsRequest, probes: Probes, span: Span): Promise<LogEnd[]> {
   const { noteSource } = request
   const live: UsableLog[] = await selectLive(request, probes, span)
-  const share: number = Math.max(fewestBytes, Math.floor(limits.proxyLog / live.length))
+  const share: number = Math.max(minBytes, Math.floor(limits.proxyLog / live.length))
   const first: LogEnd[] = []
   for (const log of live) {
     const end: LogEnd[] = await readEnd(log, share, probes, span)
@@ -206,7 +206,7 @@ async function readEnd(
 }
 
 async function hasOtherFormat({ path, lineFormat }: UsableLog, probes: Probes): Promise<boolean> {
-  const text: string = (await readOwnFile(path, fewestBytes, probes))?.bytes.toString('latin1') ?? ''
+  const text: string = (await readOwnFile(path, minBytes, probes))?.bytes.toString('latin1') ?? ''
   // The first line and the last one may be incomplete.
   return text.split('\n').length > 3 * lineFormat.height && [...readLines(text, lineFormat)].length === 0
 }

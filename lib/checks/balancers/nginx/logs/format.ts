@@ -33,9 +33,9 @@ export interface LineFormat {
   readonly ambiguous: readonly string[]
 }
 
-const longestLine: number = 32_768
+const maxLineLength: number = 32_768
 /** Bytes. The time of a longer answer mostly shows the line of its client. */
-const longestTimed: number = 1_000_000
+const maxTimedBytes: number = 1_000_000
 
 /** The complete lines that have this format, the newest first. It skips a line in which a client has imitated its status or its time. */
 export function* readLines(
@@ -51,7 +51,7 @@ export function* readLines(
     next = text.lastIndexOf('\n', end - 1)
     let start: number = next
     for (let more = height - 1; more > 0; more--) start = start > 0 ? text.lastIndexOf('\n', start - 1) : -1
-    found = end - start > longestLine ? [] : pattern.exec(text.slice(start + 1, end))
+    found = end - start > maxLineLength ? [] : pattern.exec(text.slice(start + 1, end))
     if (found === null) continue
     // The last lines of one request and the first lines of the next one may look like a request too.
     const overlaps: boolean = linesSinceMatch < height
@@ -65,7 +65,7 @@ export function* readLines(
     const upstreams: string | undefined = read(groups.upstream)
     const upstream: string | undefined = readLast(upstreams)
     // The time of the whole request contains that of a server that has failed before.
-    const isTimed: boolean = !upstreams?.includes(' ') && !(Number(read(groups.bytes)) > longestTimed)
+    const isTimed: boolean = !upstreams?.includes(' ') && !(Number(read(groups.bytes)) > maxTimedBytes)
     const seconds: string | undefined =
       readLast(read(groups.headerTime)) ||
       readLast(read(groups.responseTime)) ||

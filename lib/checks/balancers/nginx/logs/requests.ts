@@ -27,7 +27,7 @@ export interface LogRequest extends EndsRequest, Pick<ReadLog, 'name' | 'config'
 const ofCheck: RegExp =
   /^(?:KeepAliveClient|check_\w+[ /]|lvs-checks\/|kube-probe\/|ELB-HealthChecker\/|GoogleHC\/|Consul Health Check|Blackbox.Exporter\/)/
 /** A limit that rejects more clients than these, and most of all, is too tight. */
-const mostLimited: number = 2
+const maxLimited: number = 2
 
 interface Assigned {
   readonly ways: readonly Way[]
@@ -144,7 +144,7 @@ function listEntries(
 function isLimitTight(entries: readonly Entry[], endings: readonly (Ending | undefined)[]): boolean {
   const countClients = (some: readonly Entry[]): number => new Set(some.map(({ line }) => line.client)).size
   const limited: number = countClients(entries.filter((_, at) => endings[at] === 'limited'))
-  return limited > mostLimited && limited > countClients(entries) / 2
+  return limited > maxLimited && limited > countClients(entries) / 2
 }
 
 /** Only answers that show how long the servers need. */

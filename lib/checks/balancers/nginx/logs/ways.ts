@@ -25,7 +25,7 @@ interface Scope<Result> {
 }
 
 /** Beyond so many combinations of a website and a line, the ways are not narrowed any further. */
-const mostWork: number = 2_000_000
+const maxWork: number = 2_000_000
 
 /**
  * Returns the search for the ways of a line. A busy log has few different ones, so each is only found once.
@@ -58,7 +58,7 @@ export function prepareWays<Result>(
     const known: Result | undefined = scope.results.get(key)
     if (known !== undefined) return known
     work += scope.sites.length
-    if (work > mostWork) return undefined
+    if (work > maxWork) return undefined
     const ofPath = (own: string | undefined): Way[] =>
       scope.ways.getOrInsertComputed(`${own}`, () => scope.sites.flatMap(each => listWays(each, own)))
     return scope.results.getOrInsert(key, conclude(narrowWays(ofPath, path, line, poolNames), line))

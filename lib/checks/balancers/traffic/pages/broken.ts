@@ -18,7 +18,7 @@ export function countHarms(earlier: readonly HarmedPage[], harmed: readonly Logg
   for (const [name, own] of pages.slice(0, maxPages)) {
     const id: number = checksum(name)
     const [, counted = 0, harms = 0] = all.get(id) ?? []
-    const last: number = own.reduce((most, { time }) => Math.max(most, time), counted)
+    const last: number = own.reduce((max, { time }) => Math.max(max, time), counted)
     all.set(id, [id, last, harms + own.filter(({ time }) => time > counted).length])
   }
   const newest: number = findLastBreak([...all.values()])
@@ -29,7 +29,7 @@ export function countHarms(earlier: readonly HarmedPage[], harmed: readonly Logg
 }
 
 export function findLastBreak(pages: readonly HarmedPage[]): number {
-  return pages.reduce((most, [, time, harms]) => Math.max(most, harms < minHarms ? 0 : time), 0)
+  return pages.reduce((max, [, time, harms]) => Math.max(max, harms < minHarms ? 0 : time), 0)
 }
 
 export function matchBroken(pages: readonly HarmedPage[]): (name: string) => boolean {

@@ -2,8 +2,8 @@
 
 import { groupAlike } from '#core/group-alike.ts'
 import type { LoggedRequest } from '../logged-request.ts'
-import { longestLookSeconds, tooLarge } from '../traffic.ts'
-import { collectClients, fewestOfBusy, type Page, scopeOf } from './page.ts'
+import { maxRunIntervalSeconds, tooLarge } from '../traffic.ts'
+import { collectClients, minIfBusy, type Page, scopeOf } from './page.ts'
 
 export interface Loss {
   readonly page: Page
@@ -123,6 +123,6 @@ function beganAfter(rejected: readonly LoggedRequest[], success: number): boolea
 function isMissed({ known }: Page, served: readonly LoggedRequest[], now: number): boolean {
   const [first, last] = [served[0]?.time ?? 0, served.at(-1)?.time ?? 0]
   const begin: number = last - (now - blur - last)
-  const wasBusy: boolean = now - (known?.busy ?? 0) < longestLookSeconds * 1000
-  return (wasBusy && first > begin) || served.filter(({ time }) => time > begin).length >= fewestOfBusy
+  const wasBusy: boolean = now - (known?.busy ?? 0) < maxRunIntervalSeconds * 1000
+  return (wasBusy && first > begin) || served.filter(({ time }) => time > begin).length >= minIfBusy
 }

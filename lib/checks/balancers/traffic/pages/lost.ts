@@ -7,10 +7,10 @@ import type { RequestFailure } from '../traffic.ts'
 import { blur, type Denial, findDenials, findHome, type Loss, placeOf } from './denials.ts'
 import {
   collectClients,
-  fewestClients,
-  fewestOfBusy,
   findFirstSuccess,
   findLastSuccess,
+  minClients,
+  minIfBusy,
   type Page,
   scopeOf,
 } from './page.ts'
@@ -18,8 +18,8 @@ import {
 export type { Loss }
 
 /** The end of so many paths is more than a removed article, or a closed door for bots. */
-const fewestPaths: number = 5
-const fewestNumbers: number = 3
+const minPaths: number = 5
+const minNumbers: number = 3
 /** A main page has so many clients, and so many requests for each of another page. */
 const main = { clients: 8, share: 0.2 }
 const script: RegExp = /\.(?:m?js|css)$/
@@ -85,16 +85,16 @@ function selectProven(denials: readonly Denial[], served: readonly LoggedRequest
   if (isOutage(denials, served) || lacksManyPages(denials, served)) return denials
   // Another website may never have had a rare page.
   const suspects = denials.filter(each => each.isOverdue || each.request.keys.length === 0 || !findHome(each))
-  const isMany: boolean = countPaths(suspects.filter(({ isOverdue }) => isOverdue)) >= fewestPaths
+  const isMany: boolean = countPaths(suspects.filter(({ isOverdue }) => isOverdue)) >= minPaths
   const all = groupAlike(suspects, ({ page }) => page).flatMap(own => {
     const isBusy: boolean = own.some(({ isOverdue }) => isOverdue)
     // Several numbers of one page, such as /orders/17, only vanish together with their route.
-    if (isBusy && (isMany || countPaths(own) >= fewestNumbers)) return own
+    if (isBusy && (isMany || countPaths(own) >= minNumbers)) return own
     const isMain: boolean =
       isBusy && countClients(own) >= main.clients && own.length >= main.share * countSince(own, served)
     return withoutScanners(own).filter(each => isMany || !mayBeIntended(each, isMain))
   })
-  const isWide: boolean = countClients(all) >= fewestClients
+  const isWide: boolean = countClients(all) >= minClients
   return isWide ? all : all.filter(each => each.worksElsewhere || wasLost(each))
 }
 
@@ -107,11 +107,11 @@ function isOutage(denials: readonly Denial[], served: readonly LoggedRequest[]):
   const isAway: boolean = sudden.every(findHome)
   // Our own requests may still reach a pool that has lost its route.
   const factor: number = isAway ? 2 : 10
-  if (sudden.length < fewestOfBusy || sudden.length <= factor * countSince(sudden, served)) return false
+  if (sudden.length < minIfBusy || sudden.length <= factor * countSince(sudden, served)) return false
   const overdue: Denial[] = sudden.filter(({ isOverdue }) => isOverdue)
   // Behind a CDN, one address is everybody.
-  if (isAway && withoutScanners(overdue).length >= fewestOfBusy) return true
-  return countClients([...overdue, ...withoutScanners(sudden)]) >= fewestClients || isSpread(sudden)
+  if (isAway && withoutScanners(overdue).length >= minIfBusy) return true
+  return countClients([...overdue, ...withoutScanners(sudden)]) >= minClients || isSpread(sudden)
 }
 
 /** Several websites may share a place, if the log does not name them. The loss of one then leaves the place busy. */
@@ -119,7 +119,7 @@ function lacksManyPages(denials: readonly Denial[], served: readonly LoggedReque
   const missing: Denial[] = denials.filter(({ request, isSudden }) => isSudden && request.status === 404)
   if (countPaths(missing.filter(wasLost)) > 1) return true
   const isLarge: boolean = missing.length >= main.share * countSince(missing, served)
-  return isLarge && countPaths(missing) >= 2 * fewestPaths && isSpread(missing)
+  return isLarge && countPaths(missing) >= 2 * minPaths && isSpread(missing)
 }
 
 /** Many paths are affected, and not only for one crawler. */
@@ -129,7 +129,7 @@ function isSpread(denials: readonly Denial[]): boolean {
     .sort((one, other) => other.length - one.length)
     .slice(1)
     .flat()
-  return clients.length >= fewestClients && countPaths(others) >= fewestPaths
+  return clients.length >= minClients && countPaths(others) >= minPaths
 }
 
 function wasLost({ page }: Loss): boolean {
@@ -146,7 +146,7 @@ function mayBeIntended({ page, request, worksElsewhere }: Denial, isMain: boolea
 function withoutScanners(all: readonly Denial[]): readonly Denial[] {
   const ofRegulars: Denial[] = all.filter(({ isOfRegular }) => isOfRegular)
   // The other requests of a client may have gone to another real server.
-  const isCommon: boolean = countClients(ofRegulars) >= fewestClients && ofRegulars.length >= all.length / 4
+  const isCommon: boolean = countClients(ofRegulars) >= minClients && ofRegulars.length >= all.length / 4
   return isCommon ? all : ofRegulars
 }
 

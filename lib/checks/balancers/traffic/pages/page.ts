@@ -40,10 +40,10 @@ export interface Page {
 }
 
 /** Fewer clients may have habits of their own, or a ban. */
-export const fewestClients: number = 3
+export const minClients: number = 3
 /** A busy page has so many requests in a minute. */
-export const fewestOfBusy: number = 10
-const most = { pages: 300, scopes: 20 }
+export const minIfBusy: number = 10
+const max = { pages: 300, scopes: 20 }
 /** After so many milliseconds, a page counts as changed on purpose. */
 const keptMs: number = 86_400_000
 
@@ -118,12 +118,12 @@ export function rememberPages(
     const isLost: boolean = harmed.has(page) && Number(page.unserved.at(-1)?.time) > findLastSuccess(page)
     return {
       checksum: checksum(name),
-      scopes: page.scopes.slice(0, most.scopes),
+      scopes: page.scopes.slice(0, max.scopes),
       time: harmed.has(page) && !isLost ? (earlier?.time ?? now) : findLastSuccess(page) || now,
       first: findFirstSuccess(page),
       isLost: isLost || undefined,
       size: config?.size,
-      busy: harmed.has(page) || present >= fewestOfBusy ? now : earlier?.busy,
+      busy: harmed.has(page) || present >= minIfBusy ? now : earlier?.busy,
       isQuick: isQuick.get(page),
       isSlowByDesign: isQuick.get(page) === false || undefined,
     }
@@ -133,8 +133,8 @@ export function rememberPages(
     return name !== '' && scopes.length > 0 && served.length > 10 * rejected
   }
   const working: Page[] = pages.filter(works).sort((one, other) => other.served.length - one.served.length)
-  const all: KnownPage[] = [...[...harmed, ...working].slice(0, most.pages / 2).map(describe), ...known]
+  const all: KnownPage[] = [...[...harmed, ...working].slice(0, max.pages / 2).map(describe), ...known]
   return groupAlike(all, each => each.checksum)
     .map(([first]) => first)
-    .slice(0, most.pages)
+    .slice(0, max.pages)
 }

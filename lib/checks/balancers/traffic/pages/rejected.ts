@@ -2,7 +2,7 @@
 
 import { groupAlike } from '#core/group-alike.ts'
 import type { LoggedRequest } from '../logged-request.ts'
-import { fewestFailures, type Traffic, usualLimit } from '../traffic.ts'
+import { minFailures, type Traffic, usualLimit } from '../traffic.ts'
 
 /** With persistence, the habits of a few clients meet only one real server. */
 const wide = { clients: 8, mostOfOne: 1 / 3 }
@@ -14,7 +14,7 @@ export function isUncounted({ failure, status = 0 }: LoggedRequest): boolean {
 export function summarizeRejected(requests: readonly LoggedRequest[]): Traffic['rejected'] {
   const [own = []] = listGroups(requests.filter(isUncounted), 'status')
   const share: number = own.length / requests.length
-  if (own.length < fewestFailures || share < usualLimit / 2) return undefined
+  if (own.length < minFailures || share < usualLimit / 2) return undefined
   const clients: LoggedRequest[][] = listGroups(own, 'client')
   const isWide: boolean =
     clients.length >= wide.clients && Number(clients[0]?.length) < own.length * wide.mostOfOne

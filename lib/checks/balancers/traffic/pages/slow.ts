@@ -2,7 +2,7 @@
 
 import type { LoggedRequest } from '../logged-request.ts'
 import { slowMs } from '../traffic.ts'
-import { collectClients, fewestOfBusy, type Page } from './page.ts'
+import { collectClients, minIfBusy, type Page } from './page.ts'
 
 export interface Waits {
   readonly slow: ReadonlySet<LoggedRequest>
@@ -69,7 +69,7 @@ export function rateWaits(pages: readonly Page[], hasQuickPast: boolean): Waits 
 function rateQuick(pages: readonly Page[]): Waits {
   const timed: Page[] = pages.filter(({ served }) => served.some(({ ms }) => ms !== undefined))
   const isQuick = new Map(
-    timed.map(page => [page, !page.known?.isSlowByDesign || page.served.length >= fewestOfBusy]),
+    timed.map(page => [page, !page.known?.isSlowByDesign || page.served.length >= minIfBusy]),
   )
   return { slow: new Set(), slowed: new Set(), isQuick }
 }
@@ -121,7 +121,7 @@ function recallSpeed({ known }: Page, own: readonly Series[]): boolean | undefin
   const earlier: LoggedRequest[] = own.flatMap(({ answers, late: [first] }) =>
     first ? answers.slice(0, answers.indexOf(first)) : answers,
   )
-  const isClear: boolean = earlier.length >= fewestOfBusy
+  const isClear: boolean = earlier.length >= minIfBusy
   const isQuick: boolean = earlier.filter(isLate).length <= earlier.length / 10
   // A lasting fault must not become normal.
   if (known?.isQuick || (known?.isSlowByDesign && !isClear)) return known.isQuick === true

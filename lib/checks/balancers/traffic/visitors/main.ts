@@ -2,7 +2,7 @@
 
 import { groupAlike } from '#core/group-alike.ts'
 import { scopeOf } from '../pages/page.ts'
-import { courseSeconds, fewestFailures, ownRequests, presentSeconds, usualLimit } from '../traffic.ts'
+import { courseSeconds, minFailures, ownRequests, presentSeconds, usualLimit } from '../traffic.ts'
 import { anybody, countRequests, isHarmed, minSlotMs, type Visit } from './visits.ts'
 
 /** The shares of the main addresses in the usual traffic. */
@@ -51,7 +51,7 @@ export function addMinutes(visits: readonly FreshVisit[]): Visit[] {
     const harms: Visit[] = own.filter(isHarmed)
     if (harms.length < usualLimit * own.length) continue
     const first: number = harms.reduce((least, { time }) => Math.min(least, time), Number.POSITIVE_INFINITY)
-    const hadPast: boolean = own.filter(({ time }) => time < first).length >= fewestFailures
+    const hadPast: boolean = own.filter(({ time }) => time < first).length >= minFailures
     hurtSince.set(visitor, hadPast ? first : 0)
   }
   const isHealthy = (each: Visit): boolean =>
@@ -151,7 +151,7 @@ function findSole(
   const requests: number = countRequests(ofHurt)
   const { size } = new Set(visits.filter(isServed).map(({ visitor }) => visitor)).difference(hurt)
   const isAlone: boolean = size <= Number(hasOwn)
-  const isBusy: boolean = requests >= 2 * fewestFailures
+  const isBusy: boolean = requests >= 2 * minFailures
   const isSole: boolean =
     (isAlone || isBusy) &&
     size <= monitors.maxCount &&

@@ -131,7 +131,7 @@ export function setAside(
   return { strays, details: skipped === 0 ? [] : [text] }
 }
 
-const mostNamed = 20
+const maxNamed = 20
 
 /** These options keep a program from deleting the virtual servers that it does not know. */
 const excluding: Readonly<Record<string, string>> = {
@@ -152,7 +152,7 @@ export function blameOwner(
     all.flatMap(each => (each.kind === 'address' ? `${each.address}/${fullLength(each.address)}` : [])),
   )
   const vips: string =
-    networks.size > 0 && networks.size <= mostNamed ? [...networks].join() : 'the networks of all VIPs'
+    networks.size > 0 && networks.size <= maxNamed ? [...networks].join() : 'the networks of all VIPs'
   return {
     ...finding,
     text: say`${finding.text}. ${program} deletes virtual servers that it does not know`,

@@ -24,7 +24,7 @@ type FileProbes = Pick<Probes, 'describeFile' | 'readFile' | 'readFileStart'>
 type ReadText = (path: string, facts: FileFacts) => Promise<string>
 
 /** A large cluster has the same MISC_CHECK for each real server, with other arguments. */
-const mostScripts = 50
+const maxScripts = 50
 const shells = /^(?:ba|da|a|k)?sh$/
 const useFile = fix('Move the commands into a file that begins with #!/bin/bash, and write its path')
 
@@ -49,7 +49,7 @@ export async function lintTraps(
   const alike = groupAlike(checking, ({ keyword, words, account }) =>
     [keyword, account?.user, ...words].join('\0'),
   )
-  for (const scripts of alike.slice(0, mostScripts)) {
+  for (const scripts of alike.slice(0, maxScripts)) {
     const [first] = scripts
     const findUser = async (): Promise<string> =>
       (await runsAsRoot(first)) ? 'root' : accountOf(first, model).user

@@ -5,7 +5,7 @@ import { type Difference, difference } from './difference.ts'
 import { explainTrial, type Models, type Trial } from './trials.ts'
 
 /** Clients give up before so many seconds have passed. */
-const longestDelay = 30
+const maxDelay = 30
 
 interface FailoverFlaw {
   readonly reason: string
@@ -51,7 +51,7 @@ function findFlaw(trial: Trial): FailoverFlaw | undefined {
   if (failure?.tracker === undefined) return undefined
   if (group !== undefined && after[0] === failure.side)
     return { reason: 'sync group', result: say`${instance} stays there, because ${because}`, hint }
-  if (delay === undefined || delay.seconds <= longestDelay) return undefined
+  if (delay === undefined || delay.seconds <= maxDelay) return undefined
   const [waits, fix = hint] = explainTrial(delay, trial)
   return { reason: 'preempt_delay', result: say`${instance} moves late, because ${waits}`, hint: fix }
 }

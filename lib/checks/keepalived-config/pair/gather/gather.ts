@@ -14,7 +14,7 @@ import { stateOf } from '../../rules.ts'
 import { compareModels } from './compare.ts'
 import type { Difference, DifferenceRule } from './difference.ts'
 import { compareFailovers } from './failover.ts'
-import { mostWork, playFailures, type Trial } from './trials.ts'
+import { maxWork, playFailures, type Trial } from './trials.ts'
 import { compareWeights } from './weights.ts'
 
 /** Reads the configuration of the other director, and compares it with that of this one. */
@@ -59,7 +59,7 @@ function comparePair(
   const differences = compareModels(models.own, models.peer)
   const played = playFailures(models)
   if (played === undefined) {
-    const text = `the files have too many instances and trackers: the limit is about ${formatCount(mostWork)} combinations`
+    const text = `the files have too many instances and trackers: the limit is about ${formatCount(maxWork)} combinations`
     noteGap('the failover', failure('malformed', text), probes)
     return differences
   }

@@ -20,7 +20,7 @@ export interface Trial {
 
 const sides = ['own', 'peer'] as const
 /** Each tracker may concern each instance. More would take seconds. */
-export const mostWork = 20_000
+export const maxWork = 20_000
 
 export function explainTrial(
   obstacle: Exclude<Obstacle, { kind: 'deaf' }>,
@@ -33,7 +33,7 @@ export function explainTrial(
 /** Only certain results. undefined if the files are too large for this. */
 export function playFailures(models: Models): Trial[] | undefined {
   const isTooLarge = (model: DescribedModel) =>
-    model.instances.length * (listTracked({ model }).length + 4) > mostWork
+    model.instances.length * (listTracked({ model }).length + 4) > maxWork
   if (sides.some(side => isTooLarge(models[side]))) return undefined
   const start = settle(sides.map(name => ({ name, model: models[name], addresses: [] })))
   const trials = sides.flatMap(side => {

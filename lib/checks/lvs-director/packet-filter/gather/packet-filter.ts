@@ -22,7 +22,7 @@ import { addDoubt, fewClients, trimPacketFilter } from '#shared/packet-filter/ga
 import type { ExpectedFacts, LocalFacts } from '../../facts.ts'
 import type { BalancedService, PacketFilterFacts } from '../facts.ts'
 
-const mostMarked = 8
+const maxMarked = 8
 
 const overTcp = ['TCP_CHECK', 'HTTP_GET', 'SSL_GET', 'SMTP_CHECK']
 
@@ -120,7 +120,7 @@ async function placeMarks(
     // A hint repeats them in a command, and iptables has no short form for a range of addresses.
     const isNamed =
       addresses.length > 0 &&
-      addresses.length <= mostMarked &&
+      addresses.length <= maxMarked &&
       addresses.every(each => /^[\da-f.:/]+$/.test(each))
     const service = isNamed
       ? { ...configured, marked: { addresses, ports: ports === 'any' ? [] : ports } }

@@ -4,7 +4,7 @@ import { contains, spanOf } from '#parsers/firewall/span.ts'
 import type { NetworkFacts } from '../../facts.ts'
 
 /** With more, the check does not follow the adverts of single senders. */
-const most = 100
+const max = 100
 
 /** The networks from which multicast adverts come, and the parts of them that rules name. */
 export function listSenders(ruleset: Ruleset, { interfaces }: NetworkFacts): string[] {
@@ -18,5 +18,5 @@ export function listSenders(ruleset: Ruleset, { interfaces }: NetworkFacts): str
     return [first, last].some(end => spans.some(span => contains(span, { family, first: end, last: end })))
   })
   const senders = [...new Set([...networks, ...parts])]
-  return senders.length > most ? [] : senders
+  return senders.length > max ? [] : senders
 }

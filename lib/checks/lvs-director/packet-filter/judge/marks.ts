@@ -139,7 +139,7 @@ function adviseMarks(
     const free = vips.filter(vip => familyOf(vip) === family && !isTaken(vip))
     const match = `-d ${free.join()} -p tcp --dport ${port}`
     const command = `${family === 6 ? 'ip6tables' : 'iptables'} -t mangle -A PREROUTING ${match} -j MARK --set-mark ${mark}`
-    return { free, match, command, isKnown: port !== undefined && free.length > 0 && free.length <= mostVips }
+    return { free, match, command, isKnown: port !== undefined && free.length > 0 && free.length <= maxVips }
   })
   if (!rules.every(({ isKnown }) => isKnown) || new Set(rules.map(({ match }) => match)).size < rules.length)
     return fix(
@@ -150,4 +150,4 @@ function adviseMarks(
   return keepFilterRule(fix(text, joinCommands(rules.map(({ command }) => command))))
 }
 
-const mostVips = 5
+const maxVips = 5

@@ -65,9 +65,9 @@ interface TcpMatch {
 }
 
 /** A long JSON result omits a hint of more than 1,000 characters. The next run of the check prints the rest. */
-const mostRules = 4
+const maxRules = 4
 /** The limit of multiport is 15, and a range counts twice. */
-const mostPorts = 7
+const maxPorts = 7
 
 /** The packet is only dropped because connection tracking does not know its connection. */
 export function isLostByTracking(ruleset: Ruleset, { kind, hooks, packet }: DirectorJourney): boolean {
@@ -95,9 +95,9 @@ export function hintForTracking(
       ({ protocol, source, sourcePort }) =>
         `ufw route allow proto ${protocol} from ${source}${sourcePort ? ` port ${sourcePort}` : ''}`,
     )
-    return [fix('Allow the answers', [...new Set(rules)].slice(0, 2 * mostRules).join(' && '))]
+    return [fix('Allow the answers', [...new Set(rules)].slice(0, 2 * maxRules).join(' && '))]
   }
-  const targets = groupTargets(services.filter(({ family }) => family === packet.family)).slice(0, mostRules)
+  const targets = groupTargets(services.filter(({ family }) => family === packet.family)).slice(0, maxRules)
   if (isUfw) return [acceptInUfw(packet.family, targets)]
   const commands = targets.map(each => commandToAccept(stop.chain, each))
   return [keepFilterRule(fix('Accept these packets', commands.join(' && ')))]
@@ -116,7 +116,7 @@ function untrack(services: readonly BalancedService[]): Action {
 function listExemptions(targets: readonly TcpMatch[]): string[] {
   const exempt = (target: TcpMatch): string =>
     `firewall-cmd --direct --add-rule ipv${target.family} raw PREROUTING 0 ${matchInIptables(target)} -j CT --notrack`
-  const rules = targets.slice(0, mostRules).map(exempt)
+  const rules = targets.slice(0, maxRules).map(exempt)
   return rules.length === 0 ? [] : [...rules, 'firewall-cmd --runtime-to-permanent']
 }
 
@@ -135,7 +135,7 @@ function trackNat(ruleset: Ruleset, services: readonly BalancedService[]): Actio
     )
   const targets = groupTargets(endangered).filter(each => !isExempt(ruleset, each))
   const exemptions = listExemptions(targets)
-  if (targets.length > mostRules)
+  if (targets.length > maxRules)
     return fix(
       'Exempt DR and TUN from connection tracking, and then run the check again',
       exemptions.join(' && '),
@@ -194,7 +194,7 @@ function groupTargets(services: readonly BalancedService[]): TcpMatch[] {
     const ports = [...new Set(same.flatMap(each => each.ports))].sort(
       (one, other) => Number.parseInt(one, 10) - Number.parseInt(other, 10),
     )
-    const chunks = Map.groupBy(ports, (_, at) => Math.floor(at / mostPorts))
+    const chunks = Map.groupBy(ports, (_, at) => Math.floor(at / maxPorts))
     return [...chunks.values()].map(chunk => ({ ...same[0], ports: chunk }))
   })
 }

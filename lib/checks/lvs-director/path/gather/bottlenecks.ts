@@ -21,7 +21,7 @@ const usual = 1500
 /** The bytes that IP in IP adds, for each family of the real server. */
 const header = { 4: 20, 6: 40 } as const
 /** Each question starts ip. */
-const mostAsked = { servers: 6, clients: 2 } as const
+const maxAsked = { servers: 6, clients: 2 } as const
 
 /** The narrowest way to the real servers, and with NAT that to their clients. */
 export async function findBottlenecks(
@@ -53,7 +53,7 @@ export async function findBottlenecks(
     const inner = way && isTunnel ? ({ ...way, mtu: way.mtu - header[outer], setBy: 'tunnel' } as const) : way
     return inner && ({ ...inner, of: 'requests', family, services: nameServices(own) } as const)
   })
-  const ofAnswers = clients.slice(0, mostAsked.clients).map(async address => {
+  const ofAnswers = clients.slice(0, maxAsked.clients).map(async address => {
     const way = await readMtu(address, probes, deadline)
     return way && ({ ...way, of: 'answers', family, services: nameServices(behindNat) } as const)
   })
@@ -64,7 +64,7 @@ export async function findBottlenecks(
 function pickSample(servers: readonly BusyServer[]): NonEmpty<BusyServer>[] {
   const isTunnel = ({ forward }: BusyServer): number => Number(forward === 'TUN')
   const sorted: BusyServer[] = servers.toSorted((one, other) => isTunnel(other) - isTunnel(one))
-  return groupAlike(sorted, ({ address, forward }) => `${address} ${forward}`).slice(0, mostAsked.servers)
+  return groupAlike(sorted, ({ address, forward }) => `${address} ${forward}`).slice(0, maxAsked.servers)
 }
 
 function nameServices(servers: readonly BusyServer[]): string[] {

@@ -183,7 +183,7 @@ function countForOne(
 }
 
 /** A fast flood from one address uses each port again, which looks like a repeated SYN. */
-const mostOfClient = 1_000
+const maxPerClient = 1_000
 
 function countRetries(
   attempts: readonly Attempt[],
@@ -191,7 +191,7 @@ function countRetries(
 ): Retries | undefined {
   const fresh = attempts.filter(({ packet }) => packet !== undefined)
   const repeated = groupAlike(fresh, ({ client }) => client)
-    .flatMap(own => (own.length > mostOfClient ? [] : own))
+    .flatMap(own => (own.length > maxPerClient ? [] : own))
     .filter(({ packet }) => packet === 'repeated')
   return fresh.length === 0
     ? undefined

@@ -42,13 +42,13 @@ export async function findOffLink(
   )
 }
 
-const most = 1_000
+const max = 1_000
 
 /** Real servers that are near, but have a route of their own through a router. */
 function findDetours(servers: readonly ListedServer[], routes: readonly RouteEntry[]): ListedServer[] {
   const near = routes.filter(({ hasGateway, device }) => !hasGateway && device !== undefined)
   // Hardly any host has a router for a part of one of its networks. A router of the Internet has too many routes to look.
-  if (routes.length > most) return []
+  if (routes.length > max) return []
   const suspects = routes.filter(route => route.hasGateway && near.some(each => isPartOf(route, each)))
   const findEntry = makeRouter(routes)
   return suspects.length === 0

@@ -110,7 +110,7 @@ async function findLostSizes(
 /** Real servers that work, to find out whether this host loses packets to everybody. */
 const controls = 2
 /** If many real servers lose packets, a few of them show it. */
-const mostSuspects = 8
+const maxSuspects = 8
 
 /**
  * Pings real servers that get too few clients although they can be reached. A cable that loses some packets makes health
@@ -137,7 +137,7 @@ export async function findPingLosses(
     return [{ address: target, sent: ping.value.sent ?? unlimited, received: ping.value.received }]
   }
   const ask = async (addresses: readonly string[]) => (await Promise.all(addresses.map(countAnswers))).flat()
-  const addresses = [...new Set([...addressesOf(reachable), ...partial])].slice(0, mostSuspects)
+  const addresses = [...new Set([...addressesOf(reachable), ...partial])].slice(0, maxSuspects)
   if (addresses.length === 0) return undefined
   const suspects = await ask(addresses)
   return suspects.some(isLossy) ? [...suspects, ...(await ask(complete.slice(0, controls)))] : []

@@ -55,7 +55,7 @@ function findSilentServers(answers: readonly VirtualAnswers[]): Connections[] {
 }
 
 /** Fewer clients are no sample. */
-const fewest = 5
+const min = 5
 /** One false alarm in so many cases would be too many. */
 const chance = 1e-6
 
@@ -67,7 +67,7 @@ function isOdd({ server: own, virtual: { servers } }: Connections): boolean {
   const others = servers.filter(each => each !== own)
   const answered = sumOf(others, each => each.answeredClients)
   const lost = sumOf(others, each => each.lostClients)
-  if (own.clients < fewest || answered < fewest) return false
+  if (own.clients < min || answered < min) return false
   return ((lost + 1) / (answered + lost + 1)) ** own.clients < chance
 }
 

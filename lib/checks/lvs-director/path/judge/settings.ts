@@ -75,16 +75,16 @@ function judgeDrops(view: DirectorView): Finding[] {
 }
 
 /** Browsers and pools keep connections without traffic for longer. */
-const shortestIdle = 20
+const minIdle = 20
 const usualIdle = 900
 
 function judgeTimeout(view: DirectorView): Finding | undefined {
   const seconds = view.facts.path?.limits?.idleSeconds
-  if (seconds === undefined || seconds >= shortestIdle) return undefined
+  if (seconds === undefined || seconds >= minIdle) return undefined
   const configured = view.expected?.idleSeconds ?? usualIdle
   const text = `the TCP timeout of IPVS is ${seconds} s: it forgets idle connections, so clients lose them`
   const actions = [
-    runCommand(setTimeouts({ tcp: configured >= shortestIdle ? configured : usualIdle })),
+    runCommand(setTimeouts({ tcp: configured >= minIdle ? configured : usualIdle })),
     fix('If keepalived.conf has lvs_timeouts, change the times there too'),
   ]
   const clients = ifServing(view, 'some fail')
@@ -119,13 +119,13 @@ function judgeBackupOnly(view: DirectorView): Finding | undefined {
 }
 
 /** Each health check needs a port, and the kernel keeps it for a minute after that. */
-const fewestPorts = 100
+const minPorts = 100
 
 function judgePorts({ facts, log }: DirectorView): Finding | undefined {
   const { localPorts: ports, reservedPorts: reserved = 0 } = facts.path?.settings ?? {}
-  if (ports === undefined || ports >= fewestPorts) return undefined
+  if (ports === undefined || ports >= minPorts) return undefined
   const isFailing = log?.lasting?.some(({ id }) => id === 'no-sockets') === true
-  const isReserved = ports + reserved >= fewestPorts
+  const isReserved = ports + reserved >= minPorts
   const few = ports === 0 ? 'no port' : `only ${count(ports, 'port')}`
   const cause = isReserved ? ' (net.ipv4.ip_local_reserved_ports)' : ''
   const text = say`${thisHost} may use ${few} for its own connections${cause}, so health checks ${isFailing ? '' : 'may '}fail`

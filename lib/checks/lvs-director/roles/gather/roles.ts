@@ -124,13 +124,13 @@ async function readOwn(
 }
 
 /** A director may have hundreds of addresses. Adverts come from the first one of their family. */
-const mostAddresses = 20
+const maxAddresses = 20
 
 function toFacts(found: Interface, vips: ReadonlySet<string>): InterfaceFacts {
   const isUp = found.flags.includes('UP')
   const own = found.addresses.filter(({ address }) => !vips.has(address))
   const addresses = groupAlike(own, ({ family }) => family)
-    .flatMap(same => same.slice(0, mostAddresses))
+    .flatMap(same => same.slice(0, maxAddresses))
     .map(({ address, prefix }) => ({ address, prefix }))
   return { name: found.name, state: isRunning(found) ? 'up' : isUp ? 'no-carrier' : 'down', addresses }
 }
@@ -170,7 +170,7 @@ function interfacesOf(instances: readonly ExpectedInstance[]): ReadonlySet<strin
 }
 
 /** Each question to the kernel starts a process. */
-const mostAsked = 20
+const maxAsked = 20
 
 /** IPVS only sees packets that the kernel delivers to this host. undefined if the director uses VRRP. */
 export async function gatherOwnVips(
@@ -183,7 +183,7 @@ export async function gatherOwnVips(
   const held = new Set(await selectLocal(vips, probes))
   const needed = listNeededVips(model)
   const missing: MissingVip[] = []
-  for (const address of needed.filter(each => !held.has(each)).slice(0, mostAsked)) {
+  for (const address of needed.filter(each => !held.has(each)).slice(0, maxAsked)) {
     // A rule may lead to a local route in another table.
     const route = await readRoute(address, probes, deadline)
     if (!route.ok) {

@@ -18,7 +18,7 @@ import type { StoppedProgram, StuckInstance, VipElsewhere } from '../facts.ts'
 import { failedScriptsOf, findOtherVips } from '../vip-locations.ts'
 
 /** If many instances track the same script, a few of them show what happened. */
-const mostVips = 8
+const maxVips = 8
 /** The kernel looks for a neighbour for three seconds before ping reports that the host is unreachable. */
 const patience = 4
 
@@ -41,7 +41,7 @@ export async function findElsewhere(
     if (findOtherVips(instance, log) !== undefined) return asked
     return failedScriptsOf(instance, log).length > 0 ? asked.slice(0, 1) : []
   })
-  return Promise.all(vips.slice(0, mostVips).map(address => askFor(address, probes, deadline)))
+  return Promise.all(vips.slice(0, maxVips).map(address => askFor(address, probes, deadline)))
 }
 
 async function askFor(address: string, probes: Probes, deadline: Deadline): Promise<VipElsewhere> {
@@ -57,7 +57,7 @@ async function askFor(address: string, probes: Probes, deadline: Deadline): Prom
   return { address, answeredBy: isMissing ? 'nobody' : 'unknown' }
 }
 
-const mostScripts = 5
+const maxScripts = 5
 
 /**
  * The programs that failed scripts look for, if they really do not run. Such a script also fails if its user may not send
@@ -71,7 +71,7 @@ export async function findStoppedPrograms(
 ): Promise<StoppedProgram[] | undefined> {
   const failed = new Set(lasting.flatMap(({ id, subject }) => (id === 'script-failed' ? subject : [])))
   const found: StoppedProgram[] = []
-  const asked = scripts.filter(({ name }) => failed.has(name)).slice(0, mostScripts)
+  const asked = scripts.filter(({ name }) => failed.has(name)).slice(0, maxScripts)
   for (const { name: script = '', words } of asked) {
     const sought = findSoughtProgram(words)
     const program: string | undefined = sought?.kind === 'process' ? sought.name : undefined

@@ -114,7 +114,7 @@ async function findLoop(
 }
 
 /** Each address costs one ping. */
-const mostPinged: number = 16
+const maxPinged: number = 16
 /** The MAC address of VRRP does not show which host has it. */
 const virtualMac: RegExp = /^00:00:5e:/i
 
@@ -129,7 +129,7 @@ async function findUnlisted(
   deadline: Deadline,
 ): Promise<string[]> {
   const addresses: string[] = [...new Set([...servers].flat(2))]
-  if (addresses.length === 0 || addresses.length > mostPinged) return []
+  if (addresses.length === 0 || addresses.length > maxPinged) return []
   // The kernel learns the MAC address even if the host drops ping.
   await Promise.all(addresses.map(each => probes.ping(singlePing(each), deadline)))
   const neighbours = await readNeighbours(probes, deadline)

@@ -91,7 +91,7 @@ export async function gatherPath(request: PathRequest, probes: Probes, whole: De
     slow: unlessEmpty(slow),
     lost,
     pinned: unlessEmpty(pinned),
-    ...(ttl.ok && ttl.value < shortestTtl ? { ttl: ttl.value } : {}),
+    ...(ttl.ok && ttl.value < minTtl ? { ttl: ttl.value } : {}),
   }
   const waits = sockets.ok && sockets.value.sockets.some(({ waiting }) => waiting !== undefined)
   const hasDropped = (counter: string): boolean => (first.get(counter) ?? 0) > 0
@@ -106,7 +106,7 @@ export async function gatherPath(request: PathRequest, probes: Probes, whole: De
 }
 
 /** Routers between two hosts of the internet. The default is 64. */
-const shortestTtl = 30
+const minTtl = 30
 
 function unlessEmpty<T>(list: readonly T[]): readonly T[] | undefined {
   return list.length > 0 ? list : undefined

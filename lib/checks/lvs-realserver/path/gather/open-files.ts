@@ -49,6 +49,6 @@ export async function readOpenFiles(pid: number, probes: Probes): Promise<FileUs
     probes.listFolder(`/proc/${pid}/fd`, countLimit),
     readKernelFile(`/proc/${pid}/limits`, 65_536, formats.limits, probes),
   ])
-  const most = Number(/^Max open files +(\d+)/m.exec(limits.ok ? limits.value : '')?.[1])
-  return open.ok && most > 0 ? { open: open.value.length, most } : undefined
+  const max = Number(/^Max open files +(\d+)/m.exec(limits.ok ? limits.value : '')?.[1])
+  return open.ok && max > 0 ? { open: open.value.length, most: max } : undefined
 }

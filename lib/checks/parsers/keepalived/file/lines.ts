@@ -98,11 +98,11 @@ function remember<T>(make: (key: string) => T): (key: string) => T {
 }
 
 /** Bytes of a line that are looked at. keepalived reads a longer line in several parts, and these count too. */
-const longest = 4096
+const maxLength = 4096
 
 /** The secret of a line, and the rest. */
 function split(text: string, secret: Stretch | undefined): string[] {
-  if (secret === undefined) return ['', text.slice(0, longest)]
+  if (secret === undefined) return ['', text.slice(0, maxLength)]
   const own: string = text.slice(secret.start, secret.end)
   // In `auth_passSECRET`, a sentence quotes the keyword and the secret as one word.
   const glued: string =
@@ -111,7 +111,7 @@ function split(text: string, secret: Stretch | undefined): string[] {
       .split(/[^\w\x80-\uffff]/)
       .at(-1) ?? ''
   const parts = [glued === '' ? own : `${glued}${own.split(' ', 1)} ${own}`, maskSecrets(text, secret)]
-  return parts.map(part => part.slice(0, longest))
+  return parts.map(part => part.slice(0, maxLength))
 }
 
 /** The line of a mark without its secrets, and carets below the mark. */
@@ -125,7 +125,7 @@ export function showLine(mark: Mark, lines: Lines): readonly string[] {
     comment > 0 &&
     comment < text.length &&
     (mark.column + mark.length <= comment ||
-      lines.secrets.some(each => decodeBytes(text.slice(comment, longest)).includes(each)))
+      lines.secrets.some(each => decodeBytes(text.slice(comment, maxLength)).includes(each)))
   const secret = isHidden ? { start: comment, end: text.length } : found.secret
   if (secret === undefined) return renderSnippet(text, mark)
   const move = (place: number, inside: number) => {

@@ -8,7 +8,7 @@ export interface Stretch {
 }
 
 /** keepalived reads only half as much of a line. The rest counts as secret, so that no pattern gets a long text. */
-const longest = 2048
+const maxLength = 2048
 
 /**
  * A secret begins after the first match of any of these. They find it by its position, because any word can be a password.
@@ -45,8 +45,8 @@ const account = /^([ \t]*(?:notify|quorum_)\w*[ \t]+"[^"]*")(?:[ \t]+[a-z_][a-z\
  * blanks, braces and comment characters.
  * @param from the lines before show that a secret begins here at the latest
  */
-export function findSecret(line: string, from = longest): Stretch | undefined {
-  const head = line.slice(0, longest).replace(pastedSpace, found => ' '.repeat(found.length))
+export function findSecret(line: string, from = maxLength): Stretch | undefined {
+  const head = line.slice(0, maxLength).replace(pastedSpace, found => ' '.repeat(found.length))
   let start = Math.min(from, line.length)
   for (const pattern of beforeSecrets) {
     const found = pattern.exec(head)

@@ -71,12 +71,12 @@ function reportCopied({ report, owner }: VirtualServerDraft, servers: readonly R
 }
 
 /** A browser opens six connections, and IPVS counts closed ones for two more minutes. */
-const fewest = 6
+const min = 6
 
 function reportNarrow({ report, mark, owner }: VirtualServerDraft, servers: readonly RealServer[]): void {
-  if (servers.length === 0 || !servers.every(({ upper }) => upper > 0 && upper < fewest)) return
-  const most = servers.reduce((sum, { upper }) => sum + upper, 0)
-  const text = `uthreshold limits all real servers together to ${count(most, 'connection')}: IPVS refuses further clients (${owner})`
+  if (servers.length === 0 || !servers.every(({ upper }) => upper > 0 && upper < min)) return
+  const max = servers.reduce((sum, { upper }) => sum + upper, 0)
+  const text = `uthreshold limits all real servers together to ${count(max, 'connection')}: IPVS refuses further clients (${owner})`
   report('low-threshold', mark, text, 'Raise uthreshold, or remove it')
 }
 

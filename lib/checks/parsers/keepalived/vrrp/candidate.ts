@@ -1,4 +1,4 @@
-import { type Candidate, listTrackers, mostTrackers, plainProgram, type Watch } from '../candidate.ts'
+import { type Candidate, listTrackers, maxTrackers, plainProgram, type Watch } from '../candidate.ts'
 import type { Script, VrrpInstance } from '../model.ts'
 import { findSoughtProgram } from '../sought-program.ts'
 import { owner } from './complete-setting.ts'
@@ -36,7 +36,7 @@ export function addCandidates(
   return instances.map((instance, at) => {
     const draft = world.instances[at] as InstanceDraft
     const group = groups.get(draft)
-    if (countTracked(draft) + countTracked(group) > mostTrackers) return instance
+    if (countTracked(draft) + countTracked(group) > maxTrackers) return instance
     const priority = instance.priority.value
     const hasOwner = group !== undefined && owned.has(group)
     const watches = listWatches(draft, priority === owner, group, hasOwner).map(addTiming)

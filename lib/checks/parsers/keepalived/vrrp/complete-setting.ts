@@ -121,14 +121,14 @@ export function completeDrops({ draft, priority, version, strict }: Completing):
 export function completeInterval({ draft, version }: Completing): Sourced<number> {
   const given = draft.advertInterval
   if (given === undefined) return { value: 1 }
-  const [unit, most] = version === 2 ? [1, 255] : [0.01, 40.95]
+  const [unit, max] = version === 2 ? [1, 255] : [0.01, 40.95]
   const micros = Math.round(given.value * 1e6)
   const unitMicros = Math.round(unit * 1e6)
-  const isLong = micros >= Math.round(most * 1e6) + unitMicros
+  const isLong = micros >= Math.round(max * 1e6) + unitMicros
   if (!isLong && micros % unitMicros === 0) return given
   const rounded = Math.max(1, Math.floor((micros + unitMicros / 2) / unitMicros))
-  const value = isLong ? most : (rounded * unitMicros) / 1e6
-  const allowed = isLong ? `at most ${most} s` : version === 2 ? 'whole seconds' : 'hundredths of a second'
+  const value = isLong ? max : (rounded * unitMicros) / 1e6
+  const allowed = isLong ? `at most ${max} s` : version === 2 ? 'whole seconds' : 'hundredths of a second'
   const text = `VRRP version ${version} takes ${allowed}: keepalived uses advert_int ${value}, not ${given.value} (${draft.owner})`
   draft.report('advert-interval', given.mark, text, `Write: advert_int ${value}`)
   return { ...given, value }

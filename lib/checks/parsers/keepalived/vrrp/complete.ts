@@ -108,10 +108,10 @@ function checkVips({ draft, version, family, strict }: Completing, hmac: Hmac | 
   }
   const signature = hmac === undefined || hmac.mode === 'receive-only' ? 0 : 28
   // Counts like keepalived: with the headers of Ethernet, IP and VRRP.
-  const most = family === 4 ? 255 : Math.floor((1500 - 14 - 40 - 8 - signature) / 16)
-  const extra = vips[most]
+  const max = family === 4 ? 255 : Math.floor((1500 - 14 - 40 - 8 - signature) / 16)
+  const extra = vips[max]
   if (extra === undefined) return
-  const text = `${name} has ${vips.length} VIPs, but an advert has room for ${most}: keepalived binds the others without announcing them`
+  const text = `${name} has ${vips.length} VIPs, but an advert has room for ${max}: keepalived binds the others without announcing them`
   const hint = 'Put the others into virtual_ipaddress_excluded, on every director'
   report('too-many-vips', extra.mark, text, hint)
 }

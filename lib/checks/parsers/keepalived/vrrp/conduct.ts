@@ -85,7 +85,7 @@ function readDownAdverts(lines: readonly Statement[], name: string): number | un
   return readWithin(lines.findLast(({ keyword }) => keyword === name)?.words[1]?.text, 1, 100)
 }
 
-function readWithin(text: string | undefined, least: number, most: number): number | undefined {
+function readWithin(text: string | undefined, least: number, max: number): number | undefined {
   const value = Number(text)
-  return value >= least && value <= most ? value : undefined
+  return value >= least && value <= max ? value : undefined
 }

@@ -12,7 +12,7 @@ import { parsePlain } from '../values/address.ts'
 import type { InstanceDraft } from './draft.ts'
 import { isInterfaceName } from './instance.ts'
 
-const longestName: number = 15
+const maxNameLength: number = 15
 const types = ['bridge', 'private', 'vepa']
 
 export const vmac: Value<InstanceDraft> = {
@@ -52,7 +52,7 @@ export const ipvlan: Value<InstanceDraft> = {
 
 export const vrf = oneWord<InstanceDraft>('the name of a VRF', (draft, word, keyword) => {
   const problem =
-    countBytes(word.text) > longestName
+    countBytes(word.text) > maxNameLength
       ? 'has more than 15 characters'
       : draft.interface !== undefined
         ? 'contradicts interface'
@@ -147,14 +147,14 @@ export function nameVmac(
 ): string {
   const spell = (number: number | ''): string => {
     const end: string = `${number}.${routerId?.value ?? 0}`
-    return vmacPrefix.slice(0, longestName - end.length) + end
+    return vmacPrefix.slice(0, maxNameLength - end.length) + end
   }
   let name: string = spell('')
   if (family === 6 && vmacNames.has(name)) name = spell(6)
-  for (let number = 1; vmacNames.has(name) && number <= mostNames; number++) name = spell(number)
+  for (let number = 1; vmacNames.has(name) && number <= maxNames; number++) name = spell(number)
   vmacNames.set(name, owner)
   return name
 }
 
 /** Only a forged file has more instances with one virtual_router_id. */
-const mostNames: number = 1_000
+const maxNames: number = 1_000

@@ -5,10 +5,10 @@ import { readStamp } from './stamp.ts'
 import { readTextLine, skimLine } from './text-line.ts'
 
 /** The rest of a longer line is not read. Structured data may precede the message. */
-const longestLine = 8_000
+const maxLineLength = 8_000
 /** Docker splits its lines at 16 KiB. */
-const longestJson = 100_000
-const mostRowsOfEntry = 500
+const maxJsonLength = 100_000
+const maxRowsOfEntry = 500
 
 /** The first row of an entry of `journalctl -o verbose`, and of `-o export`. */
 const verboseStart = / \[s=[\da-f]{32};\S{1,200}\]$/
@@ -41,8 +41,8 @@ export function hasBlocks(text: string): boolean {
 function readRow(row: string, clock: LogClock): Row['entry'] {
   // journalctl puts a word before each object with json-sse, and a separator with json-seq.
   const json = /^(?:data: |\W)?\{/.exec(row)
-  if (json === null) return readTextLine(row.slice(0, longestLine), clock)
-  const fields = row.length > longestJson ? undefined : readJsonFields(row.slice(json[0].length - 1))
+  if (json === null) return readTextLine(row.slice(0, maxLineLength), clock)
+  const fields = row.length > maxJsonLength ? undefined : readJsonFields(row.slice(json[0].length - 1))
   return fields && readFields(fields, clock)
 }
 
@@ -50,7 +50,7 @@ function readRow(row: string, clock: LogClock): Row['entry'] {
 function findBlock(rows: readonly string[], start: number): readonly string[] | undefined {
   const first = rows[start] ?? ''
   const takeWhile = (belongs: (row: string, before: string) => boolean) => {
-    const last = Math.min(rows.length, start + mostRowsOfEntry)
+    const last = Math.min(rows.length, start + maxRowsOfEntry)
     let end = start + 1
     while (end < last && belongs(rows[end] ?? '', rows[end - 1] ?? '')) end++
     return rows.slice(start, end)
@@ -71,7 +71,7 @@ function readBlock(rows: readonly string[], clock: LogClock): Row {
     return { raw, entry: readRow(raw, clock) }
   }
   const raw = rows.join('\n')
-  if (raw.length > longestJson) return { raw, entry: undefined }
+  if (raw.length > maxJsonLength) return { raw, entry: undefined }
   const fields = first === '{' ? readJsonFields(raw) : readAssignments(rows)
   return { raw, entry: fields && readFields(fields, clock, readStamp(first, clock)?.time) }
 }

@@ -16,9 +16,9 @@ import type { Target } from '../target.ts'
 export class OwnReason extends Error {}
 
 /** Of all answers together. Real servers send less than a tenth. */
-const mostBytes = 16_384
+const maxBytes = 16_384
 /** The same with the answers about the condition of a database, and the time that these may take. */
-const mostConditionBytes = 131_072
+const maxConditionBytes = 131_072
 const conditionMs = 3_000
 
 /** The connection of one exchange. After a failure, its promises stay open, and `onFailure` ends the exchange. */
@@ -142,7 +142,7 @@ export class Line {
   }
 
   readonly #receive = (read: Buffer): void => {
-    const limit: number = this.served === undefined ? mostBytes : mostConditionBytes
+    const limit: number = this.served === undefined ? maxBytes : maxConditionBytes
     const part: Buffer = read.subarray(0, Math.max(0, limit - this.#bytes))
     this.#bytes += read.length
     if (this.#bytes > limit) {

@@ -51,11 +51,11 @@ function waitForFailover(began: number, { options, deadline }: RequestContext): 
 }
 
 /** A glance needs a process for each request. With more VIPs, starting them takes longer than it saves. */
-const mostGlances = 32
+const maxGlances = 32
 
 function mayGlance(total: number, { options, deadline }: RequestContext): boolean {
   const hasTime = remaining(deadline) >= 2 * secondsOf(usualCount) * 1000
-  return deadline.isHurried === true && options.count === usualCount && total <= mostGlances && hasTime
+  return deadline.isHurried === true && options.count === usualCount && total <= maxGlances && hasTime
 }
 
 /** A glance replaces the first round. undefined if it does not work here. */

@@ -8,7 +8,7 @@ import type { Target } from '#probe/net/target.ts'
 import { type Failure, overLimit } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { HttpAttempt, Redirect, Searched, ServiceFacts, SoughtPattern } from '../../facts.ts'
-import { type Ask, askService, mostAtOnce, notAsked } from '../../gather.ts'
+import { type Ask, askService, maxAtOnce, notAsked } from '../../gather.ts'
 import { proxyVersionOf } from '../../options.ts'
 import { askTcp } from '../../tcp/gather.ts'
 import type { HttpGiven } from '../options.ts'
@@ -66,7 +66,7 @@ async function followRedirects(
   deadline: Deadline,
   total: number,
 ): Promise<HttpAttempt> {
-  const atOnce = Math.min(total, Math.max(mostAtOnce, options.connections))
+  const atOnce = Math.min(total, Math.max(maxAtOnce, options.connections))
   const room = keptHead * Math.min(1, manyConnections / total)
   const limits = {
     maxKept: Math.ceil(options['max-body'] * Math.min(1, keptPages / atOnce)),

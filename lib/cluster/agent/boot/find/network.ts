@@ -11,7 +11,7 @@ import {
 import { readDefaultRoutes, readFouPorts } from '@lvs/checks/probe'
 import type { Gap } from '@lvs/plugin'
 import { type Boot, isGiven } from '#probe/boot/boot.ts'
-import { mostFacts, type Need } from '#wire/boot.ts'
+import { maxFacts, type Need } from '#wire/boot.ts'
 import { tunnelNames } from '../../own-calls.ts'
 import type { Roles } from '../roles.ts'
 import { type Found, type FoundNeed, select, weighEffects } from '../search.ts'
@@ -25,7 +25,7 @@ export function listOwnVips({ targets, director, interfaces }: Roles): string[] 
   const moved = new Set(vipsOf(director?.model.instances ?? []))
   const vips = new Set([
     ...targets.flatMap(({ method, vip }) => (method === 'NAT' ? [] : (vip ?? []))),
-    ...(director === undefined ? [] : listNeededVips(director.model).slice(0, mostFacts)),
+    ...(director === undefined ? [] : listNeededVips(director.model).slice(0, maxFacts)),
   ])
   return [...vips].filter(
     vip => !moved.has(vip) || holdingsOf(vip, interfaces).some(each => isLoopback(each.interface)),

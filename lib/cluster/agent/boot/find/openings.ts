@@ -19,14 +19,14 @@ import type { Roles } from '../roles.ts'
 import { conclude, doubtPlace, type Found, type FoundNeed } from '../search.ts'
 import { type Filters, findSavedRule, makePacket, topics } from './filter.ts'
 
-const mostPackets = 200
+const maxPackets = 200
 /** The engines of containers make these chains again. */
 const ofEngines = /^(?:DOCKER|KUBE|CNI|NETAVARK)/
 
 export async function findOpenings(roles: Roles, filters: Filters): Promise<FoundNeed[]> {
   const { boot, hasFirewalld, saved, loads } = filters
   const tracks: boolean = (await boot.files.read('/proc/sys/net/ipv4/vs/conntrack'))?.trim() === '1'
-  const all = [...new Map(listJourneys(roles, tracks))].slice(0, mostPackets)
+  const all = [...new Map(listJourneys(roles, tracks))].slice(0, maxPackets)
   if (hasFirewalld)
     return compareFirewalld(
       all.flatMap(([, own]) => own),

@@ -14,7 +14,7 @@ import type { OwnKeepalived, Roles } from '../roles.ts'
 import { conclude, type Found, type FoundNeed, notFound, select, weighEffects } from '../search.ts'
 
 const topics = ['units', 'scripts'] as const
-const mostPorts = 200
+const maxPorts = 200
 /** They start programs of others, so their own start proves nothing. */
 const borrowed = /^(?:cron|crond|atd|ssh|sshd|rc-local|getty@.*|user@.*)\.service$/
 
@@ -90,7 +90,7 @@ export async function findServices({ targets, local, director }: Roles, boot: Bo
   const owners = await listOwners(boot)
   const configured = new Map<string, Promise<string[]>>()
   const facts: FoundNeed[] = []
-  for (const [name, { port, mayWait }] of ports.entries().take(mostPorts)) {
+  for (const [name, { port, mayWait }] of ports.entries().take(maxPorts)) {
     const groups: string[] = [...(owners.get(name) ?? [])].slice(0, 20)
     const own = await Promise.all(groups.map(group => findOwner(group, boot)))
     const known = own.filter(each => each !== undefined)
@@ -101,9 +101,9 @@ export async function findServices({ targets, local, director }: Roles, boot: Bo
     const isWaiting: boolean = mayWait && !owners.has(name) && found.effect !== 'restored'
     if (!isWaiting) facts.push({ kind: 'service', name, ...found })
   }
-  const [skipped] = ports.keys().drop(mostPorts)
+  const [skipped] = ports.keys().drop(maxPorts)
   if (skipped === undefined) return facts
-  boot.files.noteExcess('units', mostPorts, 'ports of services')
+  boot.files.noteExcess('units', maxPorts, 'ports of services')
   facts.push({ kind: 'service', name: skipped, effect: 'not found', topics: ['units'] })
   return facts
 }

@@ -30,7 +30,7 @@ const roles: Meanings = {
 /** The value of what is neither OK nor an alarm. */
 const remark = -1
 /** A chart with more lines is unreadable. */
-const mostLines = 20
+const maxLines = 20
 const withoutCounters = 'No counters: the agents need version 0.10.0, and sudo for ipvsadm'
 
 const ofCluster = (name: string, more = ''): string => `${name}{cluster="$cluster"${more}}`
@@ -177,7 +177,7 @@ function listServices(step: number): Panel[] {
   const highest = (expr: string): string => `max by (service) (${expr})`
   const responseTime = highest(ofServices('lvs_service_response_time_seconds'))
   const connections = sumOfDirectors('service', onActive('lvs_virtual_server_active_connections'))
-  const largest = (expr: string) => ({ '{{service}}': `topk(${mostLines}, ${expr})` })
+  const largest = (expr: string) => ({ '{{service}}': `topk(${maxLines}, ${expr})` })
   const traffic = (title: string, description: string, expr: string, unit: string): Panel =>
     chart({ title, description, noValue: withoutCounters, size: [6, 8] }, largest(expr), unit, step)
   return [
@@ -251,7 +251,7 @@ function listClients(step: number): Panel[] {
   const draw = (title: string, description: string, name: string, unit: string): Panel =>
     chart(
       { title, description, noValue, size: [8, 8] },
-      { '{{service}} {{pool}}': `topk(${mostLines}, max by (service, pool) (${ofServices(name)}))` },
+      { '{{service}} {{pool}}': `topk(${maxLines}, max by (service, pool) (${ofServices(name)}))` },
       unit,
       step,
     )
@@ -311,9 +311,9 @@ function listServers(step: number): Panel[] {
   const labels = 'service, real_server, address'
   const column = (title: string, name: string) => ({ title, expr: `max by (${labels}) (${onActive(name)})` })
   const largest = (expr: string) => ({
-    '{{real_server}}': `topk(${mostLines}, sum by (real_server) (${expr}))`,
+    '{{real_server}}': `topk(${maxLines}, sum by (real_server) (${expr}))`,
   })
-  const description = `The ${mostLines} busiest, over the chosen services.`
+  const description = `The ${maxLines} busiest, over the chosen services.`
   return [
     row('Real servers'),
     table(

@@ -14,7 +14,7 @@ interface Alert {
 }
 
 /** An alert names at most so many causes. */
-const mostCauses = 5
+const maxCauses = 5
 
 /** @param status the call of `lvs-checks status` for this cluster */
 export function renderRules(cluster: string, status: string, unit: string, pace: Pace): string {
@@ -45,7 +45,7 @@ function listAlerts(cluster: string, status: string, unit: string, { oldest }: P
   const firing = (...names: readonly string[]): string =>
     `ALERTS{cluster="${cluster}", alertstate="firing", alertname=~"${names.join('|')}"}`
   const list = (expr: string, text: string): string =>
-    `{{ range query \`topk(${mostCauses}, ${expr})\` }}${text}{{ end }}`
+    `{{ range query \`topk(${maxCauses}, ${expr})\` }}${text}{{ end }}`
   const place = '{{ with .Labels.host }} on {{ . }}{{ end }}'
   const causes = list(
     `max by (rule, host) (${restore('host', select('lvs_cluster_cause'))})`,

@@ -15,7 +15,7 @@ import type { Journal } from './open-jobs.ts'
 export type RunJob = (job: Job, signal: Signal) => Promise<JobResult>
 
 /** Nagios itself reads messages of at most 1 MB. */
-const longestMessage = 16_000_000
+const maxMessageLength = 16_000_000
 
 const interrupted: JobResult = {
   waitStatus: exitCodes.UNKNOWN << 8,
@@ -80,7 +80,7 @@ export class Link {
   #receive(text: string): void {
     const messages = (this.#rest + text).split(messageEnd)
     this.#rest = messages.pop() ?? ''
-    if (this.#rest.length > longestMessage) this.#socket.destroy()
+    if (this.#rest.length > maxMessageLength) this.#socket.destroy()
     const jobs: Job[] = []
     for (const message of messages) {
       const job = parseJob(message)

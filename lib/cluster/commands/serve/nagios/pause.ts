@@ -11,7 +11,7 @@ import { answerMs, askNagios, busyMs } from './query-socket.ts'
 export const confirmMs: number = patienceMs + busyMs
 
 /** The confirmation, the last jobs, and the end of the pause. No process keeps the lock longer. */
-export const longestGoodbyeMs: number = confirmMs + patienceMs + 3 * answerMs
+export const maxGoodbyeMs: number = confirmMs + patienceMs + 3 * answerMs
 
 /**
  * Makes Nagios start no checks, by its load control. A pause that never ends would stop all monitoring. So if this process
@@ -49,7 +49,7 @@ export async function resumeNagios(path: string, settings: string, ms: number = 
 /** Ends a pause whose process was killed together with its guard. */
 export async function endForgottenPause(path: string, log: Log): Promise<void> {
   if (!(await askLoadControl(path))?.isPaused) return
-  await using _ = await takeLock(performance.now() + longestGoodbyeMs)
+  await using _ = await takeLock(performance.now() + maxGoodbyeMs)
   const load = await askLoadControl(path)
   if (load?.isPaused && (await resumeNagios(path, load.usual)))
     log.event('Nagios was still paused by a process that was killed: it starts checks again')

@@ -20,7 +20,7 @@ interface Connection {
 /** sshd only checks a key at the login. */
 const lifeMs: number = 15 * 60_000
 /** Each is a process of about 1 MB. */
-const mostConnections: number = 256
+const maxConnections: number = 256
 const closingSeconds: number = 3
 const socketFailure: RegExp = /^(?:unix_listener:|muxserver_listen:|ControlPath too long)/m
 const settings: readonly string[] = [
@@ -90,7 +90,7 @@ export class SshConnections {
   }
 
   #add(name: string): Connection | undefined {
-    if (!this.#isOpen || this.#kept.size >= mostConnections) return undefined
+    if (!this.#isOpen || this.#kept.size >= maxConnections) return undefined
     const expiry: NodeJS.Timeout = setTimeout(() => this.#end(name), this.#lifeMs).unref()
     return this.#kept.getOrInsert(name, { isBusy: false, expiry })
   }

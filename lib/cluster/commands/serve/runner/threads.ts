@@ -31,8 +31,8 @@ export class Threads {
   readonly #offer: MainOffer
   readonly #idle = new Set<Thread>()
 
-  constructor(most: number, start: StartThread, offer: MainOffer) {
-    this.turns = new Turns(most)
+  constructor(max: number, start: StartThread, offer: MainOffer) {
+    this.turns = new Turns(max)
     this.#start = start
     this.#offer = offer
   }

@@ -42,7 +42,7 @@ export interface Recorded {
   readonly remarks: readonly string[]
 }
 
-const mostHistories: number = 200
+const maxHistories: number = 200
 
 const getHistory: Action = fix(
   'To get one, generate the services again with lvs-checks objects, or keep this running',
@@ -57,7 +57,7 @@ export async function findRecorded(
   const stores = [...(await probes.storesOfMonitoring()), probes.store]
   const histories = (await Promise.all(stores.map(listHistories))).flat()
   const byKey = Map.groupBy(
-    histories.sort((one, other) => findEnd(other) - findEnd(one)).slice(0, mostHistories),
+    histories.sort((one, other) => findEnd(other) - findEnd(one)).slice(0, maxHistories),
     ({ periods }) => periods[0]?.key ?? '',
   )
   if (byKey.size === 0)

@@ -28,8 +28,8 @@ interface Listed {
   readonly edits: readonly Edit[]
 }
 
-const mostShown: number = 20
-const mostChanges: number = 3
+const maxShown: number = 20
+const maxChanges: number = 3
 const recorders = { check: 'the monitoring system', status: 'lvs-checks status' }
 
 /** @throws Refusal */
@@ -65,9 +65,9 @@ function renderList({ cluster, history, start, end, events, edits }: Listed, sty
   const { faults = [], planned } = Object.groupBy(events.filter(isIncident), each =>
     each.isPlanned ? 'planned' : 'faults',
   )
-  const shown = style.isVerbose ? events : events.slice(-mostShown)
+  const shown = style.isVerbose ? events : events.slice(-maxShown)
   // Changes must not push the incidents off the list.
-  const left: Edit[] = edits.slice(style.isVerbose ? 0 : -mostShown)
+  const left: Edit[] = edits.slice(style.isVerbose ? 0 : -maxShown)
   const hidden = events.length - shown.length + edits.length - left.length
   const takeEdits = (until: number): string[] =>
     left.splice(0, left.findLastIndex(each => each.end <= until) + 1).map(each => renderEdit(each, style))
@@ -96,7 +96,7 @@ function renderIncident(incident: Incident, cluster: RecordedCluster, style: Tex
 }
 
 function renderEdit({ start, end, changes }: Edit, { isVerbose }: TextStyle): string {
-  const shown = isVerbose ? changes : changes.slice(0, mostChanges)
+  const shown = isVerbose ? changes : changes.slice(0, maxChanges)
   return [
     `between ${formatTime(start)} and ${formatTime(end, start)}`,
     ...shown.map(each => clean(`  changed on ${joinWords(each.hosts)}: ${describeEdit(each, end)}`)),

@@ -1,5 +1,12 @@
 import { paint } from '@lvs/plugin/runner'
-import { clean, cleanStep, count, isContinuation, longestFirstLine, separateBrackets } from '@lvs/plugin/text'
+import {
+  clean,
+  cleanStep,
+  count,
+  isContinuation,
+  maxFirstLineLength,
+  separateBrackets,
+} from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import { describeProblem } from '#model/names.ts'
@@ -16,7 +23,7 @@ export interface TextStyle {
   readonly isVerbose: boolean
 }
 
-const most = { causes: 3, follows: 2, moments: 30 }
+const max = { causes: 3, follows: 2, moments: 30 }
 /** With the empty line that follows them, eight lines are above the picture. */
 const maxTopLines: number = 7
 const maxLinesOfFurtherFault: number = 5
@@ -63,16 +70,17 @@ function renderTop(status: Status, style: TextStyle): string[] {
   const plain: string = renderHeadline(first, status, { ...style, colour: false })
   const end: string = ` (and ${more})`
   const hasRoom: boolean =
-    plain.length + end.length <= longestFirstLine && !isContinuation(first && status.explain(first).lines[0])
+    plain.length + end.length <= maxFirstLineLength &&
+    !isContinuation(first && status.explain(first).lines[0])
   return hasRoom
     ? [separateBrackets(headline + end), ...fit(maxTopLines - 1)]
     : [headline, ...fit(maxTopLines - 2), `see ${more}`]
 }
 
 function renderFurther(status: Status, style: TextStyle): string[][] {
-  const hidden: number = status.causes.length - most.causes
+  const hidden: number = status.causes.length - max.causes
   const blocks: string[][] = status.causes
-    .slice(1, most.causes)
+    .slice(1, max.causes)
     .map(fault => [
       renderHeadline(fault, status, style),
       ...renderFitting(listLines(fault, status), maxLinesOfFurtherFault - 1, findManual(fault, status)),
@@ -135,8 +143,8 @@ function listLines(fault: Fault | undefined, status: Status, isVerbose = false):
       : []
   if (fault === undefined) return traffic
   const { body, steps, follows } = explain(fault)
-  const rest: number = follows.length - most.follows
-  const brief: readonly string[] = rest > 1 ? [...follows.slice(0, most.follows), `${rest} more`] : follows
+  const rest: number = follows.length - max.follows
+  const brief: readonly string[] = rest > 1 ? [...follows.slice(0, max.follows), `${rest} more`] : follows
   return [
     ...body.map(each => ({ ...each, text: indent(each.text) })),
     ...traffic,
@@ -163,7 +171,7 @@ function renderLine({ text, command }: Line): string {
 function renderTimeline({ timeline, cluster }: Status, { isVerbose }: TextStyle): string[] {
   if (timeline === undefined) return []
   const { moments, remarks } = timeline
-  const shown = isVerbose ? moments : moments.slice(-most.moments)
+  const shown = isVerbose ? moments : moments.slice(-max.moments)
   const hidden = moments.length - shown.length
   return [
     moments.length === 0 ? 'no event is known within this time' : 'what has happened:',

@@ -105,14 +105,14 @@ export interface Run extends Pick<Board, 'seconds' | 'connections' | 'requests'>
 /** By the name of a cluster, oldest first. */
 export type Runs = ReadonlyMap<string, readonly Run[]>
 
-export const mostRuns = 60
+export const maxRuns = 60
 
 /** Forgets old runs, and clusters that are gone. */
 export function addRuns(earlier: Runs, boards: readonly Board[]): Runs {
   return new Map(
     boards.map(board => {
       const { name } = board.status.cluster
-      return [name, [...(earlier.get(name) ?? []), summarizeRun(board)].slice(-mostRuns)]
+      return [name, [...(earlier.get(name) ?? []), summarizeRun(board)].slice(-maxRuns)]
     }),
   )
 }

@@ -14,13 +14,13 @@ import { formatResponseTime } from './figures.ts'
 import { html, type Markup } from './markup.ts'
 import { drawIcon, drawLine } from './symbols.ts'
 
-const most = { largeCards: 6, shortName: 15, pools: 3 }
+const max = { largeCards: 6, shortName: 15, pools: 3 }
 
 export function hasLargeCards({ services }: Board): boolean {
   return (
-    services.length <= most.largeCards &&
+    services.length <= max.largeCards &&
     services.every(({ websites }) => websites.length === 0) &&
-    services.every(({ servers }) => servers.every(({ name }) => name.length <= most.shortName))
+    services.every(({ servers }) => servers.every(({ name }) => name.length <= max.shortName))
   )
 }
 
@@ -85,8 +85,8 @@ function renderWebsite(
   busy: ReadonlySet<string>,
   board: Board,
 ): Markup {
-  const broken = pools.filter(({ servers }) => servers.length > 0).slice(0, most.pools)
-  const routes: string = listSome(pools.filter(each => !broken.includes(each)).map(describeRoute), most.pools)
+  const broken = pools.filter(({ servers }) => servers.length > 0).slice(0, max.pools)
+  const routes: string = listSome(pools.filter(each => !broken.includes(each)).map(describeRoute), max.pools)
   const tone = mark?.state ?? (health === 'troubled' ? 'WARNING' : undefined)
   const renderPool = (pool: FoldedWebsite['pools'][number]): Markup => {
     const cell: number = Math.max(0, ...pool.servers.map(({ name }) => name.length)) + 14
@@ -110,7 +110,7 @@ function renderServer(server: ServerRow, hasConnections: boolean, board: Board):
   ].flat()
   const tone = mark?.state ?? (isNoteworthy(server) ? 'WARNING' : undefined)
   // Many small tiles only show their numbers under the pointer.
-  const hasRoom: boolean = tone !== undefined || board.services.length <= most.largeCards
+  const hasRoom: boolean = tone !== undefined || board.services.length <= max.largeCards
   const quiet: string = server.state === 'up' ? '' : 'idle'
   const look: string = tone === undefined ? quiet : `${tone} ${mark?.isCause ? 'cause' : 'effect'}`
   return html`<li class="${look}" style="--share:${share ?? 0}%" title="${title.join(', ')}"><b>${tone && drawIcon(tone)}${name}</b> <span>${value}</span>${hasRoom && renderRates(traffic)}</li>`

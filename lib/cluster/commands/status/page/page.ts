@@ -28,7 +28,7 @@ export interface Refresh {
 const singlePageLife = 3_600
 /** Clusters on a wall screen. */
 const onScreen = { row: 4, all: 8 }
-const most = { rows: 7, characters: 160, causes: 20, evidence: 50 }
+const max = { rows: 7, characters: 160, causes: 20, evidence: 50 }
 /** The page loads nothing. */
 const policy = "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; img-src data:"
 
@@ -93,7 +93,7 @@ function renderForecasts({ status: { cluster }, forecasts, verdicts: { clients }
       ({ state }) => severity(state),
     ),
   )
-  const rest = sorted.slice(most.rows)
+  const rest = sorted.slice(max.rows)
   const sum = (some: readonly Forecast[]) => sumOf(some, ({ failures }) => failures)
   const safe = sum(forecasts.filter(({ state }) => state === 'OK'))
   const missing = cluster.isOneHost
@@ -101,23 +101,23 @@ function renderForecasts({ status: { cluster }, forecasts, verdicts: { clients }
     : 'This run has made no prediction: use lvs-checks what-if'
   const isBroken: boolean = clients.state === 'CRITICAL' || forecasts.some(({ isAsNow }) => isAsNow)
   return html`<section class="forecasts"><h3>If one ${isBroken && 'more '}thing fails${forecasts.length > 0 && !isBroken && html`<span>${safe} of ${sum(forecasts)} are safe</span>`}</h3>
-${forecasts.length === 0 ? html`<p class="note">${missing}</p>` : html`<ul>${sorted.slice(0, most.rows).map(renderForecast)}</ul>`}
+${forecasts.length === 0 ? html`<p class="note">${missing}</p>` : html`<ul>${sorted.slice(0, max.rows).map(renderForecast)}</ul>`}
 ${rest.length > 0 && html`<details><summary>${count(sum(rest), 'more failure')}</summary><ul>${rest.map(renderForecast)}</ul></details>`}</section>`
 }
 
 function renderForecast({ condition, state, result, isByDesign, isAsNow }: Forecast): Markup {
   const tone: Tone = isAsNow ? 'neutral' : state
   const verdict: string = isAsNow ? '' : `${verdicts[state]}${isByDesign ? ', by design' : ''}`
-  return html`<li class="${tone}">${drawIcon(tone)}<b>${condition}</b><span class="mark">${verdict}</span><small>${shorten(result, most.characters)}</small></li>`
+  return html`<li class="${tone}">${drawIcon(tone)}<b>${condition}</b><span class="mark">${verdict}</span><small>${shorten(result, max.characters)}</small></li>`
 }
 
 /** The end of a cluster's page, for somebody who sits in front of it. */
 function renderDetails(status: Status): Markup | false {
   const { causes, remarks } = status
-  const hidden = causes.length > most.causes ? [count(causes.length - most.causes, 'more fault')] : []
+  const hidden = causes.length > max.causes ? [count(causes.length - max.causes, 'more fault')] : []
   return (
     causes.length + remarks.length > 0 &&
-    html`<section class="details"><h3>Details</h3>${causes.slice(0, most.causes).map((each, at) => renderFault(each, at + 1, status))}
+    html`<section class="details"><h3>Details</h3>${causes.slice(0, max.causes).map((each, at) => renderFault(each, at + 1, status))}
 ${[...hidden, ...remarks].map(each => html`<p class="note">${each}</p>`)}</section>`
   )
 }
@@ -126,8 +126,8 @@ function renderFault(cause: Fault, number: number, status: Status): Markup {
   const { state } = cause
   const { sentence, lines, steps, follows, details } = status.explain(cause)
   const evidence = listEvidence(cause, status)
-  const rest = evidence.length - most.evidence
-  const listed = rest > 0 ? [...evidence.slice(0, most.evidence), `${rest} more`] : evidence
+  const rest = evidence.length - max.evidence
+  const listed = rest > 0 ? [...evidence.slice(0, max.evidence), `${rest} more`] : evidence
   return html`<div class="${state}"><p><b>Fault ${number} is ${state}:</b> ${sentence}</p>
 ${lines.map(each => html`<p>${each}</p>`)}
 ${steps.map(step => html`<p><span>${step.label}:</span> ${renderStep(step)}</p>`)}

@@ -2,7 +2,7 @@
 
 import type { State } from '@lvs/plugin'
 import type { Verdict } from '#tell/pager/verdicts.ts'
-import { mostRuns } from './board.ts'
+import { maxRuns } from './board.ts'
 import { html, type Markup } from './markup.ts'
 
 /** `neutral`: no alarm, but no promise either. */
@@ -28,8 +28,8 @@ export function drawIcon(tone: Tone): Markup {
 
 /** One bar for each run, the newest on the right. A worse state has a higher bar. */
 export function drawBars(tones: readonly Tone[]): Markup {
-  const bars = tones.map((tone, at) => `M${mostRuns - tones.length + at}.1 10v-${barHeights[tone]}h.8V10z`)
-  return html`<svg class="bars" viewBox="0 0 ${mostRuns} 10" preserveAspectRatio="none" role="img" aria-label="the recent runs"><path class="slots" d="M0 9.7H${mostRuns}v.3H0z"/><path d="${bars.join('')}"/></svg>`
+  const bars = tones.map((tone, at) => `M${maxRuns - tones.length + at}.1 10v-${barHeights[tone]}h.8V10z`)
+  return html`<svg class="bars" viewBox="0 0 ${maxRuns} 10" preserveAspectRatio="none" role="img" aria-label="the recent runs"><path class="slots" d="M0 9.7H${maxRuns}v.3H0z"/><path d="${bars.join('')}"/></svg>`
 }
 
 /** A line from 0 to the largest value. A run without a value leaves a gap. */

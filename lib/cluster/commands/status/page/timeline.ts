@@ -7,7 +7,7 @@ import type { Board, Run } from './board.ts'
 import { html, type Markup } from './markup.ts'
 
 /** On a wall screen, the events share their column with the forecasts. */
-const most = { lines: 15, charactersInLine: 48, listed: 200 }
+const max = { lines: 15, charactersInLine: 48, listed: 200 }
 const leastShown = 3
 const leastMs = 180_000
 
@@ -38,7 +38,7 @@ export function renderTimeline(
   const all = [...moments, ...changes].toSorted((one, other) => one.time - other.time).toReversed()
   const list = (some: readonly Moment[]) =>
     html`<ol>${some.map(({ time, text }) => html`<li><time>${formatTime(time, cluster.ended)}</time><span>${text}</span></li>`)}</ol>`
-  const shown = countFitting(all, most.lines - 2 * forecasts.length)
+  const shown = countFitting(all, max.lines - 2 * forecasts.length)
   const rest = all.slice(shown)
   const notes = remarks.map(each => html`<p class="note">${each}</p>`)
   const hasAllLogs = cluster.directors.every(({ name }) => stretches.some(({ host }) => host === name))
@@ -47,14 +47,14 @@ export function renderTimeline(
   return html`<section class="timeline"><h3>The last ${describeAge(start === earliest ? since : span / 1000)}<span><i class="master"></i> MASTER <i class="event"></i> event <i class="unknown"></i> unknown</span></h3>
 ${lanes.length > 0 && html`<div class="lanes">${lanes}<p>${[0, 0.5, 1].map(tick)}</p></div>`}
 ${all.length === 0 ? html`<p class="note">No event is known within this time</p>` : list(all.slice(0, shown))}
-${rest.length > 0 && html`<details><summary>${count(rest.length, 'earlier event')}</summary>${list(rest.slice(0, most.listed))}${rest.length > most.listed && html`<p class="note">${rest.length - most.listed} more: lvs-checks status --since ${since}s -v</p>`}</details>`}
+${rest.length > 0 && html`<details><summary>${count(rest.length, 'earlier event')}</summary>${list(rest.slice(0, max.listed))}${rest.length > max.listed && html`<p class="note">${rest.length - max.listed} more: lvs-checks status --since ${since}s -v</p>`}</details>`}
 ${hasAllLogs && notes.length > 1 ? html`<details><summary>${notes.length} remarks on the logs</summary>${notes}</details>` : notes}</section>`
 }
 
 function countFitting(moments: readonly Moment[], lines: number): number {
   let used = 0
   for (const [at, { text }] of moments.entries()) {
-    used += Math.ceil(text.length / most.charactersInLine)
+    used += Math.ceil(text.length / max.charactersInLine)
     if (used > lines && at >= leastShown) return at
   }
   return moments.length

@@ -12,7 +12,7 @@ import { renderFigures } from './figures.ts'
 import { html, type Markup } from './markup.ts'
 
 /** `row` and `tiles`: so many services, with so many real servers each, need only one row on a wall screen. */
-const most = { vipGroups: 3, addresses: 1, names: 8, row: 3, tiles: 4 }
+const max = { vipGroups: 3, addresses: 1, names: 8, row: 3, tiles: 4 }
 
 /** A line between two rows. Its ends are percent of the width. */
 interface Link {
@@ -23,8 +23,8 @@ interface Link {
 
 export function renderTraffic(board: Board, picture: Picture, runs: readonly Run[]): Markup {
   const { directors } = picture
-  const vips = picture.vips.slice(0, most.vipGroups)
-  const otherVips = picture.vips.slice(most.vipGroups).flatMap(({ addresses }) => addresses)
+  const vips = picture.vips.slice(0, max.vipGroups)
+  const otherVips = picture.vips.slice(max.vipGroups).flatMap(({ addresses }) => addresses)
   const toVips = vips.map((_, at) => ({ from: 50, to: centreOf(at, vips), isUsed: true }))
   const toDirectors = directors.flatMap(({ name, isActive }, at): Link[] => {
     const to = centreOf(at, directors)
@@ -40,8 +40,8 @@ export function renderTraffic(board: Board, picture: Picture, runs: readonly Run
   }))
   const hasServices = board.services.length > 0
   const isSparse =
-    board.services.length <= most.row &&
-    board.services.every(({ servers, websites }) => servers.length <= most.tiles && websites.length === 0)
+    board.services.length <= max.row &&
+    board.services.every(({ servers, websites }) => servers.length <= max.tiles && websites.length === 0)
   return html`<section class="traffic ${isSparse && 'sparse'}" aria-label="The way of the traffic"><div class="upper"><div class="way">
 <p class="clients">Clients</p>${vips.length > 0 && html`${drawLinks(toVips, 'short')}<ul class="row vips">${vips.map(each => renderVips(each, board))}</ul>`}${otherVips.length > 0 && html`<p class="note">${count(otherVips.length, 'more VIP')}</p>`}
 ${directors.length > 0 && html`${drawLinks(toDirectors)}${renderDirectors(board)}${hasServices && drawLinks(toServices)}`}
@@ -77,7 +77,7 @@ function drawLinks(links: readonly Link[], size = ''): Markup {
 }
 
 function renderVips({ addresses, holder, mark }: VipGroup, board: Board): Markup {
-  return html`<li class="${classOf(mark)}"><span>VIP <b>${listSome(addresses, most.addresses)}</b> ${holder}</span>${renderMark(mark, board)}</li>`
+  return html`<li class="${classOf(mark)}"><span>VIP <b>${listSome(addresses, max.addresses)}</b> ${holder}</span>${renderMark(mark, board)}</li>`
 }
 
 export function renderDirectors(board: Board): Markup {
@@ -114,7 +114,7 @@ function describeTotals({ services }: Picture, { services: shown, status: { clus
   ]
   const ofServers = [
     count(all.size, nameKind(cluster.trees)),
-    broken.length === 0 ? [] : `${broken.length} with problems: ${listSome(broken, most.names)}`,
+    broken.length === 0 ? [] : `${broken.length} with problems: ${listSome(broken, max.names)}`,
     cluster.skipped ? `${count(cluster.skipped, 'agent')} not asked` : [],
   ]
   const hasShares = servers.some(({ share }) => share !== undefined)

@@ -10,7 +10,7 @@ import type { Board, Run } from './board.ts'
 import { html, type Markup } from './markup.ts'
 import { drawBars, drawIcon, toneOf } from './symbols.ts'
 
-const most = { otherFaults: 2, characters: 240 }
+const max = { otherFaults: 2, characters: 240 }
 
 export function renderVerdicts({ verdicts, status }: Board, runs: readonly Run[]): Markup {
   const tiles = (['clients', 'reserve'] as const).map(question => {
@@ -24,7 +24,7 @@ export function renderVerdicts({ verdicts, status }: Board, runs: readonly Run[]
 }
 
 /** @param listed the number of further faults that get a line */
-export function renderCause({ verdicts, status }: Board, listed: number = most.otherFaults): Markup {
+export function renderCause({ verdicts, status }: Board, listed: number = max.otherFaults): Markup {
   const [first, ...others] = verdicts.causes
   if (first === undefined)
     return html`<p class="calm"><b>No fault.</b> ${[status.sentence, ...status.basis].join('. ')}</p>`
@@ -33,7 +33,7 @@ export function renderCause({ verdicts, status }: Board, listed: number = most.o
     const { stay, inquiry } = details
     const lead = inquiry?.isLead ? inquiry.suspects.slice(0, 1) : []
     const changes: string[] = lead.map(each => describeSuspect(each, status.cluster))
-    return shorten([reason[0], ...changes, ...describeStay(stay)].join('. '), most.characters)
+    return shorten([reason[0], ...changes, ...describeStay(stay)].join('. '), max.characters)
   }
   const [step] = explainCause(first, status).steps
   const noun = status.causes.length === 0 ? 'Weakness' : 'Fault'

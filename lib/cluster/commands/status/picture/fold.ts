@@ -141,11 +141,11 @@ export function foldService(service: ServiceRow, alike: number, room: RoomOfServ
 
 function foldServers(
   servers: readonly ServerRow[],
-  most: number,
+  max: number,
   noun: string,
 ): Pick<FoldedService, 'servers' | 'moreServers'> {
   const byUrgency = servers.toSorted((one, other) => urgencyOf(other) - urgencyOf(one))
-  const kept = new Set(servers.length <= most ? servers : byUrgency.slice(0, most - 1))
+  const kept = new Set(servers.length <= max ? servers : byUrgency.slice(0, max - 1))
   const rest = servers.filter(each => !kept.has(each))
   const troubled = rest.filter(isNoteworthy).length
   const how =

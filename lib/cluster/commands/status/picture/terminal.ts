@@ -13,7 +13,7 @@ const room = { vips: 3, servers: 4, websites: 4, besideTrouble: 0, lines: 10 }
 const wideBox = { columns: 30, gap: '  ' }
 /** Three of them fit into a line. */
 const narrowBox = { columns: 22, gap: ' ' }
-const mostDirectors = 4
+const maxDirectors = 4
 
 interface Style {
   readonly colour: boolean
@@ -72,7 +72,7 @@ function drawVips({ addresses, holder, mark }: VipGroup, style: Style): string {
 /** Up to three boxes in a row. The line from the clients leads through the first director that has a VIP. */
 function drawDirectors(directors: readonly DirectorBox[], hasBelow: boolean, style: Style): string[] {
   const urgencyOf = ({ mark, isActive }: DirectorBox) => 2 * Number(mark !== undefined) + Number(isActive)
-  const kept = directors.toSorted((one, other) => urgencyOf(other) - urgencyOf(one)).slice(0, mostDirectors)
+  const kept = directors.toSorted((one, other) => urgencyOf(other) - urgencyOf(one)).slice(0, maxDirectors)
   const shown = directors.filter(each => kept.includes(each))
   const rows =
     shown.length === 4 ? [shown.slice(0, 2), shown.slice(2)] : [shown].filter(({ length }) => length)

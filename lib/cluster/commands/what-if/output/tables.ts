@@ -14,13 +14,13 @@ import { formatSeconds } from '#predict/words.ts'
 import type { ServiceCourse } from '#simulation/ipvs/course.ts'
 import { type Style, verdicts } from './verdict.ts'
 
-const most = { failures: 20, rows: 10, names: 3 }
+const max = { failures: 20, rows: 10, names: 3 }
 
 /** One line for each failure. If there are too many, the harmless ones are cut. */
 export function renderFailures(predictions: readonly Prediction[], style: Style): string[] {
-  const isLong = !style.isVerbose && predictions.length > most.failures + 1
+  const isLong = !style.isVerbose && predictions.length > max.failures + 1
   const ordered = isLong ? predictions.toSorted(orderBy(each => severity(stateOf(each)))) : predictions
-  const { shown, rest } = cutList(ordered, most.failures, 'failure', style)
+  const { shown, rest } = cutList(ordered, max.failures, 'failure', style)
   const rows = shown.map(each => {
     const state = stateOf(each)
     return [clean(each.condition), paint(state, style, verdicts[state]), ...summarize(each).map(clean)]
@@ -101,9 +101,9 @@ export function renderVips({ vips }: Prediction, style: Style): string[] {
     ]
   }
   const alike = groupAlike(vips, each => describe(each).join())
-  const { shown, rest } = cutList(alike, most.rows, 'line', style)
+  const { shown, rest } = cutList(alike, max.rows, 'line', style)
   const rows = shown.map(same => {
-    const names = listSome(same.flatMap(listNames), style.isVerbose ? Number.POSITIVE_INFINITY : most.names)
+    const names = listSome(same.flatMap(listNames), style.isVerbose ? Number.POSITIVE_INFINITY : max.names)
     return [names, ...describe(same[0])].map(clean)
   })
   return [...alignColumns(['VIP', 'now', 'afterwards', 'no answer'], rows), ...rest]
@@ -115,7 +115,7 @@ export function renderServices(prediction: Prediction, { realServers }: Cluster,
   const hosts = new Map(
     realServers.flatMap(({ name, addresses }) => addresses.map(each => [each, name] as const)),
   )
-  const limit = style.isVerbose ? Number.POSITIVE_INFINITY : most.names
+  const limit = style.isVerbose ? Number.POSITIVE_INFINITY : max.names
   const describe = ({ outcome, before, after }: ServiceCourse) => {
     const names = listSome(unique(after.map(each => hosts.get(each) ?? each)), limit)
     if (outcome === 'unknown') return 'unknown'
@@ -125,7 +125,7 @@ export function renderServices(prediction: Prediction, { realServers }: Cluster,
       ? 'none'
       : `${names}${before.length > after.length ? ` (${after.length} of ${before.length})` : ''}`
   }
-  const { shown, rest } = cutList([...Map.groupBy(services, describe)], most.rows, 'line', style)
+  const { shown, rest } = cutList([...Map.groupBy(services, describe)], max.rows, 'line', style)
   const rows = shown.map(([servers, same]) => {
     const names = same.flatMap(({ key, websites }) => websites ?? nameService({ key, servers: [] }))
     return [listSome(unique(names), limit), servers].map(clean)
@@ -151,10 +151,10 @@ export function alignColumns(heading: readonly string[], rows: readonly (readonl
 /** The first items, and a line about the rest. */
 export function cutList<Item>(
   items: readonly Item[],
-  most: number,
+  max: number,
   noun: string,
   { isVerbose }: Style,
 ): { readonly shown: readonly Item[]; readonly rest: readonly string[] } {
-  if (isVerbose || items.length <= most + 1) return { shown: items, rest: [] }
-  return { shown: items.slice(0, most), rest: [`${count(items.length - most, `more ${noun}`)}: use -v`] }
+  if (isVerbose || items.length <= max + 1) return { shown: items, rest: [] }
+  return { shown: items.slice(0, max), rest: [`${count(items.length - max, `more ${noun}`)}: use -v`] }
 }

@@ -18,7 +18,7 @@ import type { Predicted } from '#what-if.ts'
 import { alignColumns, cutList, renderFailures, renderServices, renderVips } from './tables.ts'
 import { describeLimit, findVerdict, type Style, verdicts } from './verdict.ts'
 
-const most = { concerns: 4, changes: 20, gaps: 6 }
+const max = { concerns: 4, changes: 20, gaps: 6 }
 
 /** The verdict comes first. Sentences are not wrapped, so that commands can be pasted. */
 export function renderText({ cluster, predictions }: Predicted, style: Style): string {
@@ -97,7 +97,7 @@ function renderConcerns(predictions: readonly Prediction[], style: Style): (read
   const keyOf = ({ rule, state, because, text }: Concern) =>
     `${rule} ${state} ${because ?? ''} ${style.isTable && because ? '' : text}`
   const alike = groupAlike(all, ({ concern }) => keyOf(concern))
-  const { shown, rest } = cutList(alike, most.concerns, 'finding', style)
+  const { shown, rest } = cutList(alike, max.concerns, 'finding', style)
   const blocks = shown.map(same => {
     const [{ condition, concern }] = same
     const { state, text, because, actions, location } = concern
@@ -123,7 +123,7 @@ function renderActions(actions: readonly Action[], place?: string): string[] {
 }
 
 function renderChanges({ changes = [], question }: Prediction, style: Style): string[] {
-  const { shown, rest } = cutList(changes, most.changes, 'line', style)
+  const { shown, rest } = cutList(changes, max.changes, 'line', style)
   const rows = shown.map(({ effect, subject, detail }) =>
     [effect, detail ? `${subject}: ${detail}` : subject].map(clean),
   )
@@ -139,7 +139,7 @@ function renderSteps(steps: readonly Step[]): string[] {
 }
 
 function renderGaps(predictions: readonly Prediction[], style: Style): string[] {
-  const { shown, rest } = cutList(listUnseen(predictions), most.gaps, 'gap', style)
+  const { shown, rest } = cutList(listUnseen(predictions), max.gaps, 'gap', style)
   const describe = ({ subject, reason, actions }: Gap) =>
     clean([`not seen: ${subject}: ${reason}`, spellHint(actions) ?? []].flat().join('. '))
   return [...shown.map(describe), ...rest]

@@ -14,7 +14,7 @@ import type { TrafficFinding } from './subject.ts'
 import { lacksServers, listSuspects } from './words.ts'
 
 /** Nothing shows whether a server can take more than so many times its load. */
-const mostLoad: number = 2.5
+const maxLoad: number = 2.5
 
 /** @param all a server may fail in several pools */
 export function adviseOnTraffic(
@@ -136,7 +136,7 @@ function findLoad(finding: TrafficFinding): number {
 function canTakeOver(finding: TrafficFinding, parts: Parts): boolean {
   const { tree, pool, outliers } = finding
   const load: number = findLoad(finding)
-  if (pool === undefined || pool.needs !== 'any' || pool.queued || !(load <= mostLoad)) return false
+  if (pool === undefined || pool.needs !== 'any' || pool.queued || !(load <= maxLoad)) return false
   const hasRoom = ({ server: { connections = 0, limit }, seen: { ms = 0 } }: Witness): boolean =>
     ms < slowMs && (!limit || connections * load < limit)
   const leaving: Server[] = outliers.map(({ server }) => server)

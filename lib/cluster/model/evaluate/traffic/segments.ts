@@ -29,7 +29,7 @@ interface Loss {
 /** Clients on the Internet cause this share. */
 const usualShare: number = 0.02
 const heavyLoss = { begin: 0.1, end: 0.06 }
-const fewest = { resent: 15, peers: 3 }
+const min = { resent: 15, peers: 3 }
 /** Seconds after a failover in which the old connections still resend. */
 const settling: number = 15
 
@@ -79,8 +79,7 @@ function findLoss({ host, segments }: View, since: number): Loss | undefined {
   const { traffic, pings = [], others = { peers: 0, sent: 0, resent: 0 } } = segments ?? {}
   const lossy = pings.filter(({ lost }) => lost > 0)
   const limit: number = lossy.length > 0 ? resentLimits.withPings : resentLimits.withPeers
-  const isWide: boolean =
-    others.peers >= fewest.peers && others.resent >= others.sent * resentLimits.withPings
+  const isWide: boolean = others.peers >= min.peers && others.resent >= others.sent * resentLimits.withPings
   if (traffic === undefined || (lossy.length === 0 && !isWide)) return undefined
   // A loss of pings is a present state, so no earlier event explains it.
   const harm = findHarm(traffic, {
@@ -88,7 +87,7 @@ function findLoss({ host, segments }: View, since: number): Loss | undefined {
     share: usualShare,
     since: lossy.length > 0 ? undefined : since,
   })
-  if (harm === undefined || harm.failed < fewest.resent) return undefined
+  if (harm === undefined || harm.failed < min.resent) return undefined
   // After a heavy loss, old connections still resend for a while. So it ends at a higher share.
   const isHeavy: boolean = lossy.length === 0 && shareOf(harm) >= heavyLoss.begin
   if (isHeavy && !findHarm(traffic, { limit: heavyLoss.end, share: usualShare, since })) return undefined

@@ -16,13 +16,13 @@ import { describeUnit, describeWait, describeWindow } from '#balancers/traffic/w
 import { namesOf } from '#core/lists.ts'
 import type { TrafficFinding } from './subject.ts'
 
-const mostNamed: number = 3
+const maxNamed: number = 3
 
 /** `49 % of the requests for shop.example.com have failed in the last minute` */
 export function describeHarm(finding: TrafficFinding): string {
   const { kind, harm, source, outliers } = finding
   const seen: string[] = finding.part?.servers.map(({ name }) => name) ?? []
-  const subject: string = nameSubject(finding) + (seen.length > 0 ? ` on ${joinWords(seen, mostNamed)}` : '')
+  const subject: string = nameSubject(finding) + (seen.length > 0 ? ` on ${joinWords(seen, maxNamed)}` : '')
   const clients: string = outliers.length > 0 || isOfSomePages(finding) ? 'Some clients' : 'Clients'
   const wait: string = `${describeWait(harm.ms ?? 0)} for ${subject}`
   const isPresent: boolean = isSeenNow(finding)
@@ -83,8 +83,8 @@ function describeAnswers(finding: TrafficFinding): string {
     names.length === 0
       ? `A server behind ${proxy} ${one}`
       : lacksServers(finding)
-        ? `At least one of ${joinWords(names, mostNamed)} ${one}`
-        : withVerb(names, one, several, mostNamed)
+        ? `At least one of ${joinWords(names, maxNamed)} ${one}`
+        : withVerb(names, one, several, maxNamed)
   if (kind === 'slow') {
     const [other] = siblings.filter(({ seen }) => seen.ms !== undefined && seen.requests > 0)
     if (finding.source === 'lifetimes')
@@ -103,9 +103,9 @@ function describeAnswers(finding: TrafficFinding): string {
   const isOfProxy: boolean = failure === 'proxy' && tree.balancer.proxy !== undefined
   const answer: string = describeStatus(code, outliers.length > 0)
   if (finding.source === 'handshakes')
-    return `The clients reach ${tree.director}, but get no answer from ${joinWords(names, mostNamed)}`
+    return `The clients reach ${tree.director}, but get no answer from ${joinWords(names, maxNamed)}`
   if (isOfProxy && harm.failure?.isMisrouted)
-    return `${proxy} has stopped sending them to ${joinWords(names, mostNamed) || 'their website'}, so they get ${code}`
+    return `${proxy} has stopped sending them to ${joinWords(names, maxNamed) || 'their website'}, so they get ${code}`
   if (code === 499) return `${subject('lets', 'let')} clients wait until they give up`
   if (Number(code) < 300)
     return `${isOfProxy ? `${proxy} breaks` : subject('breaks', 'break')} off the answers, after status ${code}`
@@ -115,7 +115,7 @@ function describeAnswers(finding: TrafficFinding): string {
   if (failure === 'proxy')
     return `${isOfProxy ? `${proxy} itself answers` : subject('answers', 'answer')} ${answer}`
   if (failure === 'suspended')
-    return `${proxy} keeps suspending ${joinWords(names, mostNamed) || 'the servers'} after their errors (max_fails)`
+    return `${proxy} keeps suspending ${joinWords(names, maxNamed) || 'the servers'} after their errors (max_fails)`
   if (failure === 'queue') return `They wait too long in the queue of ${proxy}`
   const isChecked: boolean =
     names.length > 0 && tree.balancer.addHealthCheck !== undefined && servers.every(each => !each.isUnchecked)
@@ -166,7 +166,7 @@ export function describeNumbers(finding: TrafficFinding): string {
   const busy = siblings.filter(
     ({ seen }) => seen.requests > 0 && (kind === 'failed' || seen.ms !== undefined),
   )
-  return [...outliers.slice(0, mostNamed), ...busy.slice(0, mostNamed)]
+  return [...outliers.slice(0, maxNamed), ...busy.slice(0, maxNamed)]
     .map(
       ({ server, seen }, at) =>
         `${server.name}: ${describe(seen)}${at === 0 && kind === 'failed' ? ' failed' : ''}`,

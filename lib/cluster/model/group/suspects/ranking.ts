@@ -149,7 +149,7 @@ function listPending(hosts: readonly string[], context: Context): Suspect[] {
   return joinHosts(all).map(each => ({ ...each, found: 'not loaded' }))
 }
 
-const mostCompared: number = 3
+const maxCompared: number = 3
 
 /** Those in which a failing host differs from all that work. */
 function listDifferences(
@@ -163,13 +163,13 @@ function listDifferences(
   const unproven = hosts.filter(
     host => !good || !isCovered(host, good, context) || hasTakenOver(host, good, context),
   )
-  const all = unproven.slice(0, mostCompared).flatMap(host => {
+  const all = unproven.slice(0, maxCompared).flatMap(host => {
     const twins: string[] = findDirector(host) ? namesOf(directors) : [...way.siblings]
     const isFailing: boolean = way.failing.has(host)
     if (!isFailing && good === undefined && hosts.some(each => way.failing.has(each))) return []
     const [other, ...rest] = twins
       .filter(each => each !== host && !way.failing.has(each) && settings.of(each).sections.length > 0)
-      .slice(0, mostCompared)
+      .slice(0, maxCompared)
     if (other === undefined) return []
     const compareWith = (twin: string) => settings.compare(settings.of(twin), settings.of(host)).differences
     const confirmed = rest.map(each => new Set(compareWith(each).map(identifySetting)))

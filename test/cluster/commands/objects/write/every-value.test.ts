@@ -168,15 +168,15 @@ describe('limits', () => {
       2_046,
       bytes => `monitoring: [${'192.0.2.1,'.repeat(200)}${'a'.repeat(bytes - 2_014)}]`,
     ],
-  ])('%s: %i', (_, most, write) => {
-    expect([most, most + 1].map(amount => generate(write(amount)) !== undefined)).toEqual([true, false])
+  ])('%s: %i', (_, max, write) => {
+    expect([max, max + 1].map(amount => generate(write(amount)) !== undefined)).toEqual([true, false])
   })
 
   test.each([
     ['192.0.2.0', 32],
     ['2001:db8::', 128],
-  ])('the prefix of %s: %i', (network, most) => {
-    expect([most, most + 1].map(bits => isDoubted(`monitoring: ${network}/${bits}`))).toEqual([false, true])
+  ])('the prefix of %s: %i', (network, max) => {
+    expect([max, max + 1].map(bits => isDoubted(`monitoring: ${network}/${bits}`))).toEqual([false, true])
   })
 
   test.each([

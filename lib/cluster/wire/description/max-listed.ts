@@ -1,5 +1,5 @@
 /** The limits of a description. A director needs them also when it loads no schema. */
-export const mostListed = {
+export const maxListed = {
   addresses: 100,
   listening: 200,
   interfaces: 500,
