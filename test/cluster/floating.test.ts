@@ -6,7 +6,7 @@ import type { Instance, Report, View } from '../../lib/cluster/wire/answer.ts'
 import { isUnsettled } from '../../lib/cluster/wire/floating.ts'
 import type { FloatingAddress } from '../../lib/cluster/wire/layout.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
-import { spellAction } from '../../lib/plugin/result/action.ts'
+import { formatAction } from '../../lib/plugin/result/action.ts'
 import { planOf, siteOf, sourceOf } from '../support/plan.ts'
 import { diagnose } from './diagnose.ts'
 import { reportOf } from './support.ts'
@@ -214,7 +214,7 @@ describe('a director in a container', () => {
   const ceph = { isContainer: true, unit: 'ceph.service' } as const
   const listHints = (facts: Snapshot, ...managers: View['manager'][]) => {
     const views = facts.views.map((view, at) => ({ ...view, manager: managers[at] }))
-    return diagnose({ ...facts, views }).causes.flatMap(({ cause }) => cause.actions.map(spellAction))
+    return diagnose({ ...facts, views }).causes.flatMap(({ cause }) => cause.actions.map(formatAction))
   }
 
   test('has its own log', () => {

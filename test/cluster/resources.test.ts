@@ -19,9 +19,9 @@ import { parsePeerSegments, parseWritableMounts } from '../../lib/cluster/parser
 import type { Finding } from '../../lib/cluster/rules/findings.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import type { Segments } from '../../lib/cluster/wire/traffic.ts'
-import { spellHint } from '../../lib/plugin/result/action.ts'
+import { formatHint } from '../../lib/plugin/result/action.ts'
 import { state } from '../../lib/plugin/result/finding.ts'
-import { spell } from '../../lib/plugin/result/phrase.ts'
+import { formatPhrase } from '../../lib/plugin/result/phrase.ts'
 import { makeManualDeadline } from '../support/deadline.ts'
 import { makeTimedStore, probesThatAnswer } from '../support/probes.ts'
 import { ask } from './pager/support.ts'
@@ -68,7 +68,7 @@ describe('the program of a real server', () => {
     '/proc/self/mountinfo': '1 0 8:1 / / rw,relatime - ext4 /dev/sda1 rw\n',
   }
   const write = (each: Finding): string =>
-    `${each.state} ${spell(each.text)}. ${spellHint(each.actions) ?? ''}`
+    `${each.state} ${formatPhrase(each.text)}. ${formatHint(each.actions) ?? ''}`
 
   /** The result of the last look. Each one changes some files, and comes a minute later. */
   async function play(changes: readonly Record<string, string>[], space?: Space): Promise<string> {

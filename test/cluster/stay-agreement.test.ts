@@ -10,7 +10,7 @@ import { describeReason } from '../../lib/cluster/commands/status/output/data.ts
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { predictFailure } from '../../lib/cluster/predict/failures.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
-import { spell } from '../../lib/plugin/result/phrase.ts'
+import { formatPhrase } from '../../lib/plugin/result/phrase.ts'
 import { readCall } from '../../lib/plugin/run/call.ts'
 import { examine } from '../../lib/plugin/run/run.ts'
 import { sourcesOf } from '../support/config-sources.ts'
@@ -85,7 +85,7 @@ function askPeer(config: Config): string[] {
   const trials = playFailures(models) ?? []
   const found = [...compareWeights(trials, models), ...compareFailovers(trials, models)]
   const texts = found.flatMap(({ text, fixes }) => [text, ...fixes])
-  return texts.map(each => spell(each, ({ of, text }) => names[of] ?? text))
+  return texts.map(each => formatPhrase(each, ({ of, text }) => names[of] ?? text))
 }
 
 const grouped = (lines: string) => (priority: number) =>

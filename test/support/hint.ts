@@ -1,12 +1,12 @@
 import type { Hint } from '../../lib/checks/core/action.ts'
 import { cleanCommand } from '../../lib/plugin/output/show-command.ts'
-import { spellHint } from '../../lib/plugin/result/action.ts'
+import { formatHint } from '../../lib/plugin/result/action.ts'
 
 /** Matches actions whose words and commands contain this. */
 export function hintWith(expected: string | RegExp): unknown {
   return {
     asymmetricMatch: (hint: Hint | undefined) => {
-      const spelled = spellHint(hint) ?? ''
+      const spelled = formatHint(hint) ?? ''
       return typeof expected === 'string' ? spelled.includes(expected) : expected.test(spelled)
     },
     toString: () => `a hint with ${expected}`,

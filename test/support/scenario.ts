@@ -7,7 +7,7 @@ import { explainCommand } from '../../lib/checks/core/program.ts'
 import type { Probes } from '../../lib/checks/probe/probes.ts'
 import type { AnyMode, Check } from '../../lib/checks/runtime/check.ts'
 import { renderText } from '../../lib/plugin/output/render.ts'
-import { spellAction } from '../../lib/plugin/result/action.ts'
+import { formatAction } from '../../lib/plugin/result/action.ts'
 import { levelOf, metricsOf, statementsOf, worstFirst } from '../../lib/plugin/result/finding.ts'
 import type { State } from '../../lib/plugin/result/state.ts'
 import { readCall } from '../../lib/plugin/run/call.ts'
@@ -229,7 +229,7 @@ function describeFinding(finding: PublishedFinding): string[] {
 }
 
 function hintsOf({ actions = [] }: PublishedFinding): string[] {
-  return actions.map(spellAction)
+  return actions.map(formatAction)
 }
 
 /** What it means for clients, what it is about, its values, and the kinds of its actions. */

@@ -24,7 +24,7 @@ export function findBalancer(name: string): Balancer {
 }
 
 /** The command that shows the last errors of a program. */
-export function spellLog({ name, unit }: Pick<OwnProgram, 'name' | 'unit'>): string | undefined {
+export function formatLogCommand({ name, unit }: Pick<OwnProgram, 'name' | 'unit'>): string | undefined {
   const { errorLog } = findBalancer(name)
   return errorLog === undefined ? unit && `journalctl -n 30 -u ${quoteWord(unit)}` : `tail ${errorLog}`
 }

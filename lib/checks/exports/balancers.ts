@@ -1,7 +1,7 @@
 /** `@lvs/checks/balancers` has the tree of websites, pools and servers, its traffic, and the adapters for IPVS, HAProxy and nginx. */
 
 export type { Balancer, Switch, SwitchRequest } from '../balancers/balancer.ts'
-export { balancers, findBalancer, spellLog } from '../balancers/balancers.ts'
+export { balancers, findBalancer, formatLogCommand } from '../balancers/balancers.ts'
 export {
   type Contrast,
   contrastKinds,

@@ -1,6 +1,6 @@
 import { group } from '@lvs/plugin'
 import { describeUnmatched } from '@lvs/plugin/runner'
-import { count, spellHint } from '@lvs/plugin/text'
+import { count, formatHint } from '@lvs/plugin/text'
 import { fitHints } from '#advice/fit-hints.ts'
 import type { Finding } from '#findings.ts'
 import type { Manager } from '#probe/host/keepalived-manager.ts'
@@ -98,6 +98,6 @@ function summarize(view: DirectorView): string {
 function describeSettings(view: DirectorView): string[] {
   if (view.facts.settings.elsewhere !== true) return []
   return [
-    `kernel settings and connection tracking were not checked: IPVS is in another network namespace. ${spellHint(hintToEnter(view))}`,
+    `kernel settings and connection tracking were not checked: IPVS is in another network namespace. ${formatHint(hintToEnter(view))}`,
   ]
 }

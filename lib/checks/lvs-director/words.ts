@@ -68,9 +68,9 @@ export function repeatForVips<Vip extends Pick<ExpectedVip, 'address' | 'prefix'
   vips: readonly Vip[],
   write: (vip: Vip, word: string) => string,
 ): string {
-  const spell = ({ address, prefix }: Vip) => `${address}/${prefix ?? fullLength(address)}`
+  const format = ({ address, prefix }: Vip) => `${address}/${prefix ?? fullLength(address)}`
   const alike = groupAlike(vips, each => write(each, ''))
-  return joinCommands(alike.map(same => repeatFor(same.map(spell), word => write(same[0], word))))
+  return joinCommands(alike.map(same => repeatFor(same.map(format), word => write(same[0], word))))
 }
 
 /** The virtual servers that this director should have, whoever provides them. */

@@ -1,5 +1,5 @@
 import { countMetric, group, type Metric, metricsOf, state } from '@lvs/plugin'
-import { count, joinPhrases, joinWords, type Phrase, say, spell, withVerb } from '@lvs/plugin/text'
+import { count, formatPhrase, joinPhrases, joinWords, type Phrase, say, withVerb } from '@lvs/plugin/text'
 import { addressesOf, familyOf } from '#core/address.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { groupAlike } from '#core/group-alike.ts'
@@ -58,7 +58,7 @@ export function summarize(judged: Judged): Finding {
     ...vips.map(vip => describeVip(vip, ports)),
     ...(sockets === undefined ? [] : [`open ports according to ${sockets.from}`]),
     ...notes.details,
-    ...passed.map(({ text }) => spell(text)),
+    ...passed.map(({ text }) => formatPhrase(text)),
     describePacketFilter(facts.firewall),
   ]
   const average = load[0]?.value
@@ -105,7 +105,9 @@ function describeVip(vip: Vip, ports: readonly Listening[]): string {
       ({ target, port: { port, protocol }, isOpen }) =>
         `${formatEndpoint(target.redirect?.address ?? vip.address, port)} ${protocol} ${isOpen ? 'open' : 'closed'}`,
     )
-  return [`${vip.address} (${methods}) is ${spell(describeLocation(locateVip(vip)))}`, ...own].join(', ')
+  return [`${vip.address} (${methods}) is ${formatPhrase(describeLocation(locateVip(vip)))}`, ...own].join(
+    ', ',
+  )
 }
 
 function describeLocations(vips: readonly Vip[]): Phrase[] {

@@ -1,5 +1,5 @@
 import { countMetric, type Gap, group, type Metric, state } from '@lvs/plugin'
-import { count, type Phrase, plural, say, spell, withVerb } from '@lvs/plugin/text'
+import { count, formatPhrase, type Phrase, plural, say, withVerb } from '@lvs/plugin/text'
 import { groupAlike } from '#core/group-alike.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
@@ -125,7 +125,9 @@ function describeHolder({ vip, place, round, owners, facts }: AskedVip): Finding
   return state('OK', text, {
     details: [
       `${count(round.replies, 'answer')}${requests} on ${place.interface}`,
-      ...others.map(({ shown }) => `${spell(shown)} answers too: it is another interface of the same host`),
+      ...others.map(
+        ({ shown }) => `${formatPhrase(shown)} answers too: it is another interface of the same host`,
+      ),
       ...(hasMoved ? ['the VIP moved during the check'] : []),
     ],
   })

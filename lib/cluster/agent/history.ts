@@ -9,7 +9,7 @@ import {
   type Reload,
 } from '@lvs/checks/parsers'
 import { isOfNamesake, readLogOf, valueIfOk } from '@lvs/checks/probe'
-import { shorten, spell } from '@lvs/plugin/text'
+import { formatPhrase, shorten } from '@lvs/plugin/text'
 import type { History, LogEvent, Past } from '#wire/answer.ts'
 import { logNotes } from '#wire/write-answer.ts'
 import type { Context } from './run-check.ts'
@@ -63,7 +63,7 @@ export function listLogged(lines: readonly LogLine[]): LogEvent[] {
   )
   return [
     ...withoutRepeats(findReloads(lines).flatMap(({ time, kind }) => note(time, reloads[kind]))),
-    ...listOutbreaks(lines).flatMap(({ time, text }) => note(time, spell(text))),
+    ...listOutbreaks(lines).flatMap(({ time, text }) => note(time, formatPhrase(text))),
     ...roles,
     ...withoutRepeats(lines.flatMap(listChanges)),
   ]

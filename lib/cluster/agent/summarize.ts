@@ -9,7 +9,7 @@ import {
 import { notAsked, syncDaemonGap } from '@lvs/checks/facts'
 import { shareRules } from '@lvs/checks/rules'
 import { type Gap, metricsOf, statementsOf, worstFirst } from '@lvs/plugin'
-import { say, shorten, spell, spellHint } from '@lvs/plugin/text'
+import { formatHint, formatPhrase, say, shorten } from '@lvs/plugin/text'
 import { observedIn } from '#core/observed.ts'
 import type { Finding } from '#rules/findings.ts'
 import type { Report, SentProblem } from '#wire/answer.ts'
@@ -67,7 +67,7 @@ export function describeFailure(
   text: string,
   actions: readonly Action[] = [],
 ): NonNullable<Snapshot['problem']> {
-  return { text, hint: spellHint(actions), actions }
+  return { text, hint: formatHint(actions), actions }
 }
 
 /** If connections only fail because of a certificate, the certificate is the problem. */
@@ -111,17 +111,17 @@ function toProblem(finding: Finding): SentProblem {
   // Older monitoring hosts show only the text, so it contains the place.
   const phrase =
     span === undefined ? finding.text : say`${span.file}:${span.line}:${span.column}: ${finding.text}`
-  const text = spell(phrase)
+  const text = formatPhrase(phrase)
   // Half a command must not be pasted.
   const fitting = [actions, actions.filter(({ isLasting }) => !isLasting)]
-  const whole = fitting.find(each => (spellHint(each)?.length ?? 0) <= maxTextLength) ?? []
+  const whole = fitting.find(each => (formatHint(each)?.length ?? 0) <= maxTextLength) ?? []
   return {
     rule,
     variant,
     state,
     text: shorten(text, maxTextLength),
     phrase: typeof phrase === 'string' || text.length > maxTextLength ? undefined : phrase,
-    hint: spellHint(whole),
+    hint: formatHint(whole),
     mentions: listMentions(about),
     about,
     clients,

@@ -25,7 +25,7 @@ import {
   toFinding,
 } from '@lvs/checks/rules'
 import { group, severity, state } from '@lvs/plugin'
-import { spell } from '@lvs/plugin/text'
+import { formatPhrase } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import type { Finding } from '#rules/findings.ts'
 import { type Director, vipsOf } from '#site/file/directors.ts'
@@ -113,7 +113,7 @@ function findReload(
 
 function nameFixes({ fixes }: Difference, own: ComparedDirector, peer: ComparedDirector): Hint {
   const names: Readonly<Record<string, string>> = { host: own.name, peer: peer.name }
-  return fixes.map(each => elsewhere(fix(spell(each, ({ of, text }) => names[of] ?? text))))
+  return fixes.map(each => elsewhere(fix(formatPhrase(each, ({ of, text }) => names[of] ?? text))))
 }
 
 /** The file has the same path on all directors, so its place begins with the name of one. */

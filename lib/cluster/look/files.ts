@@ -3,7 +3,7 @@
 import { fix } from '@lvs/checks/core'
 import type { ConfigFacts } from '@lvs/checks/facts'
 import { readModel } from '@lvs/checks/probe'
-import { spell } from '@lvs/plugin/text'
+import { formatPhrase } from '@lvs/plugin/text'
 import { type Context, runCheck } from '#agent/run-check.ts'
 import { type Director, nameDirectors } from '#site/file/directors.ts'
 import { readCluster } from '#site/file/read-cluster.ts'
@@ -82,7 +82,7 @@ async function checkFile(
       ({ rule, text, hint }): SentProblem => ({
         rule,
         state: 'UNKNOWN',
-        text: spell(text),
+        text: formatPhrase(text),
         about: {},
         actions: hint,
         mentions: [],

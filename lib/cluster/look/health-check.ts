@@ -27,7 +27,7 @@ export async function askDirector(
   { name, addresses: [address = name] }: NamedHost,
   asking: Reaching,
 ): Promise<HealthResult | undefined> {
-  const words = asking.site.transport === 'ssh' ? spellCheck(checker) : undefined
+  const words = asking.site.transport === 'ssh' ? formatCheckArguments(checker) : undefined
   if (words === undefined) return undefined
   const request = {
     command: '',
@@ -49,7 +49,7 @@ export function readAnswer(output: string): z.output<typeof answer> | undefined 
 }
 
 /** The options of check_vip_service that ask the same. A secret must not get into a command line. */
-function spellCheck(checker: KnownChecker): string[] | undefined {
+function formatCheckArguments(checker: KnownChecker): string[] | undefined {
   const { type, address = '', port, question, source } = checker
   // Of a description, only the checksum shows that the check has a source of its own.
   const isWhole = checker.edition === undefined || checker.edition === makeEdition(checker)

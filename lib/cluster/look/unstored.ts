@@ -1,7 +1,7 @@
 import type { Failure, Outcome, Probes } from '@lvs/checks/probe'
 import type { Gap } from '@lvs/plugin'
 import { storeGap } from '@lvs/plugin/runner'
-import { spellHint } from '@lvs/plugin/text'
+import { formatHint } from '@lvs/plugin/text'
 import type { Snapshot } from '#wire/look.ts'
 
 /**
@@ -30,6 +30,8 @@ export async function watchStore(
   const { text: reason, hint: actions = [] } = refusal
   if (isService) return { ...look, lapses: [...(look.lapses ?? []), { kind: 'no store', reason, actions }] }
   return addNote(
-    [`the monitoring host cannot store what it knows: ${reason}`, spellHint(actions) ?? []].flat().join('. '),
+    [`the monitoring host cannot store what it knows: ${reason}`, formatHint(actions) ?? []]
+      .flat()
+      .join('. '),
   )
 }

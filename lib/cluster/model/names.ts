@@ -1,7 +1,7 @@
 /** How the sentence of a problem names the parts of a cluster. */
 
 import { partsOf, shortenKey } from '@lvs/checks/core'
-import { type Placeholder, spell, tidy } from '@lvs/plugin/text'
+import { formatPhrase, type Placeholder, tidy } from '@lvs/plugin/text'
 import { keyForClients } from '#site/plan/address-index.ts'
 import type { VirtualService } from '#wire/layout.ts'
 import type { Parts } from './parts.ts'
@@ -28,7 +28,7 @@ export function describeProblem(problem: Problem, parts: Parts, length: Length =
   const { index, isOneHost } = parts
   const isOnHost = !index.isVip(host) && place !== 'monitoring host'
   const named = new Set<string>()
-  const text = spell(phrase, ({ of, text, address = '' }) => {
+  const text = formatPhrase(phrase, ({ of, text, address = '' }) => {
     if (of === 'host') return isOnHost ? host : 'the monitoring host'
     if (of === 'asker') return 'the monitoring host'
     if (of === 'peer') return peer ?? text

@@ -4,7 +4,7 @@ import { explainObstacle, nameTrackers, type Subject } from '@lvs/checks/advice'
 import { type Action, describeAge, fix, look } from '@lvs/checks/core'
 import type { Refusal } from '@lvs/checks/parsers'
 import type { Deafness, Obstacle } from '@lvs/checks/simulation'
-import { plural, spell } from '@lvs/plugin/text'
+import { formatPhrase, plural } from '@lvs/plugin/text'
 import type { TrackerState } from '#wire/answer.ts'
 import { findCauseOn } from './words.ts'
 
@@ -62,7 +62,10 @@ export function explainStay(reason: Unnoticed | Obstacle, subject: Subject): Tol
       return describeDeafness(reason)
     default: {
       const [because, advice] = explainObstacle(reason, subject)
-      return [spell(because), advice === undefined ? findCauseOn(reason.director) : fix(spell(advice))]
+      return [
+        formatPhrase(because),
+        advice === undefined ? findCauseOn(reason.director) : fix(formatPhrase(advice)),
+      ]
     }
   }
 }

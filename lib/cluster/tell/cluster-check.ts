@@ -1,6 +1,6 @@
 import { type Action, aboutAll, look } from '@lvs/checks/core'
 import { group, type Metric, state } from '@lvs/plugin'
-import { count, fitsFirstLine, spellAction, withVerb } from '@lvs/plugin/text'
+import { count, fitsFirstLine, formatAction, withVerb } from '@lvs/plugin/text'
 import { type Cluster, waitForLasting } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import { describeProblem } from '#model/names.ts'
@@ -63,7 +63,7 @@ function judgeFaults(cluster: Cluster, options: ClusterOptions): Finding {
   const more = causes.length > 1 ? ` (and ${count(causes.length - 1, 'more fault')})` : ''
   const { line, rest } = summary.explain(first).write(more)
   const [step] = listActions(first, summary).map(each =>
-    fitsFirstLine(each) ? `${line}. ${spellAction(each)}` : line,
+    fitsFirstLine(each) ? `${line}. ${formatAction(each)}` : line,
   )
   const main = reportCause(first, summary)
   const others = causes.slice(1, maxListed).map((each, at) => reportCause(each, summary, `fault ${at + 2}: `))

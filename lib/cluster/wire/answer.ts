@@ -13,7 +13,7 @@ import {
   type TypeOf,
 } from '@lvs/checks/parsers'
 import type { Kernel, Link, Load, Sample, TableRow } from '@lvs/checks/simulation'
-import { type Phrase, type Placeholder, spell } from '@lvs/plugin/text'
+import { formatPhrase, type Phrase, type Placeholder } from '@lvs/plugin/text'
 import * as z from 'zod'
 import type { KnownValues } from '#rules/findings.ts'
 import { certificateEnd, chainSchema, limitsSchema } from './certificate.ts'
@@ -34,7 +34,7 @@ const placeholder = z.object({
 } satisfies KeysOf<Placeholder>)
 const phrase: z.ZodType<Phrase> = z
   .object({ parts: z.array(z.union([text, placeholder])).max(200) })
-  .refine(each => spell(each).length <= 2_000)
+  .refine(each => formatPhrase(each).length <= 2_000)
 
 const about = z.object({
   host: name,

@@ -14,7 +14,7 @@ export function readOlderSightings({ spells = [], past, outages = [], ended }: S
   ]
 }
 
-const spellKinds: readonly Sighting['kind'][] = ['lost server', 'absence', 'downtime', 'fault']
+const episodeKinds: readonly Sighting['kind'][] = ['lost server', 'absence', 'downtime', 'fault']
 const maxOutageAgeMs: number = 600_000
 
 /**
@@ -24,7 +24,7 @@ const maxOutageAgeMs: number = 600_000
 export function addOlderKeys(snapshot: Snapshot, current: readonly Sighting[]): Snapshot {
   const { sightings, past, ended, hasNoStore } = snapshot
   if (sightings === undefined || hasNoStore) return snapshot
-  const spells = current.filter(({ kind }) => spellKinds.includes(kind))
+  const episodes = current.filter(({ kind }) => episodeKinds.includes(kind))
   const earlier = sightings.list.filter(each => each.kind === 'outage' && ended - each.last < maxOutageAgeMs)
   const latest = uniqueBy(
     earlier.sort((one, other) => one.last - other.last),
@@ -44,7 +44,7 @@ export function addOlderKeys(snapshot: Snapshot, current: readonly Sighting[]): 
     }))
   return {
     ...snapshot,
-    spells: spells.length > 0 ? spells : undefined,
+    spells: episodes.length > 0 ? episodes : undefined,
     outages: outages.length > 0 ? outages : undefined,
     past: past && { ...past, onsets },
   }

@@ -4,7 +4,7 @@
  */
 
 import type { Action } from '@lvs/checks/core'
-import { spellHint } from '@lvs/plugin/text'
+import { formatHint } from '@lvs/plugin/text'
 
 export type SentAction = Action & { readonly terminalCommand?: string }
 
@@ -15,7 +15,7 @@ export function moveRedirections<Problem extends { readonly actions?: readonly A
   const actions: SentAction[] = problem.actions.map(each =>
     hasRedirection(each) ? { ...each, command: undefined, terminalCommand: each.command } : each,
   )
-  return { ...problem, actions, hint: spellHint(actions) }
+  return { ...problem, actions, hint: formatHint(actions) }
 }
 
 function hasRedirection({ command = '' }: Action): boolean {

@@ -13,9 +13,9 @@ export {
   tidy,
 } from '../output/fold.ts'
 export { cleanCommand, cleanStep, fitsFirstLine, numberCommands } from '../output/show-command.ts'
-export { spellAction, spellHint } from '../result/action.ts'
+export { formatAction, formatHint } from '../result/action.ts'
 export { mentionGaps } from '../result/gap.ts'
-export { joinPhrases, type Phrase, type Placeholder, say, spell } from '../result/phrase.ts'
+export { formatPhrase, joinPhrases, type Phrase, type Placeholder, say } from '../result/phrase.ts'
 export { describeRange, formatNumber, parseDecimal } from '../result/range.ts'
 export {
   blameLookalike,

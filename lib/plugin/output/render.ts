@@ -1,8 +1,8 @@
-import { type Action, spellHint } from '../result/action.ts'
+import { type Action, formatHint } from '../result/action.ts'
 import { cutLists, type Finding, metricsOf, statementsOf, worstFirst } from '../result/finding.ts'
 import { type Gap, mentionGaps, storeGap } from '../result/gap.ts'
 import { formatPerfdata, type Metric } from '../result/metric.ts'
-import { type Phrase, spell, spellBriefly } from '../result/phrase.ts'
+import { formatPhrase, formatPhraseBriefly, type Phrase } from '../result/phrase.ts'
 import { exitCodes, type State } from '../result/state.ts'
 import { formatSize } from '../text/numbers.ts'
 import { clean, count, shorten } from '../text/text.ts'
@@ -131,7 +131,7 @@ export function publish(
   { observed: _, ...finding }: Finding,
   children = finding.children.map(each => publish(each)),
 ): PublishedFinding {
-  return { ...finding, text: spell(finding.text), hint: spellHint(finding.actions), children }
+  return { ...finding, text: formatPhrase(finding.text), hint: formatHint(finding.actions), children }
 }
 
 /** The worst findings of a tree, without details and metrics. @param longest of its lists */
@@ -188,7 +188,7 @@ function foldSentence(finding: Finding, { service, isWhole }: Style): Folded {
   const room: number = maxFirstLineLength - `${service} ${finding.state} - `.length
   if (finding.state === 'OK' || isWhole) return { line: renderSentence(finding), rest: [] }
   const [worst, more] = findWorst(finding)
-  const wordings: string[] = [describe(worst), describe(worst, spellBriefly)]
+  const wordings: string[] = [describe(worst), describe(worst, formatPhraseBriefly)]
   // Without its place, a sentence about a line of a file is useless.
   const [end = '', place] = /(?:\.|(?<=\?)) See (\S{1,70}:\d+:\d+)$/.exec(wordings[0] ?? '') ?? []
   const [whole = '', brief = ''] = wordings.map(each => each.slice(0, each.length - end.length))
@@ -202,7 +202,7 @@ function findWorst(finding: Finding): [worst: Finding, more: string] {
 }
 
 /** The text of a finding, then its place in a file. */
-function describe({ span, text }: Finding, write: (phrase: Phrase) => string = spell): string {
+function describe({ span, text }: Finding, write: (phrase: Phrase) => string = formatPhrase): string {
   const place: string | undefined = span && `${span.file}:${span.line}:${span.column}`
   return tidy(clean(addPlace(write(text), place)).trimStart())
 }

@@ -1,6 +1,6 @@
 /** A terminal can show each command. A mail of Nagios loses characters, and what remains would be another command. */
 
-import { type Action, spellAction } from '../result/action.ts'
+import { type Action, formatAction } from '../result/action.ts'
 import { clean } from '../text/text.ts'
 
 /** The default of illegal_macro_output_chars. Without its `$`, an argument `$(…)` is a syntax error, so nothing runs. */
@@ -30,11 +30,11 @@ export function numberCommands(commands: readonly string[]): string {
 export function showAction(action: Action, isTerminal: boolean): string {
   const { command = '' } = action
   if (isTerminal || !removedByNagios.test(command))
-    return command.includes('|') ? clean(spellAction(action)) : cleanStep(spellAction(action), command)
+    return command.includes('|') ? clean(formatAction(action)) : cleanStep(formatAction(action), command)
   const commands: string[] = command.split(/; | && /)
   if (!commands.some(each => removedByNagios.test(each)))
-    return clean(spellAction({ ...action, command: numberCommands(commands) }))
-  const words: string = clean(spellAction({ ...action, command: undefined }))
+    return clean(formatAction({ ...action, command: numberCommands(commands) }))
+  const words: string = clean(formatAction({ ...action, command: undefined }))
   return /\brun$/i.test(words)
     ? `${words} the command that this check shows in a terminal`
     : `${words}. To see the command, run this check in a terminal`

@@ -11,12 +11,12 @@ export interface Action {
 }
 
 /** An action as a sentence without a full stop, so that its command can be pasted. */
-export function spellAction({ text, command, isAlternative }: Action): string {
+export function formatAction({ text, command, isAlternative }: Action): string {
   const words = isAlternative ? `Or ${text.charAt(0).toLowerCase()}${text.slice(1)}` : text
   return command === undefined ? words : `${words}: ${command}`
 }
 
 /** All actions in one line, as the key `hint` has them in JSON. */
-export function spellHint(hint: readonly Action[] = []): string | undefined {
-  return hint.map(spellAction).join('. ').replaceAll('?. ', '? ') || undefined
+export function formatHint(hint: readonly Action[] = []): string | undefined {
+  return hint.map(formatAction).join('. ').replaceAll('?. ', '? ') || undefined
 }

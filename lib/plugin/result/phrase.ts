@@ -56,12 +56,12 @@ function toPhrase(parts: Parts): Phrase {
 }
 
 /** Fills in the placeholders; by default for the reader of a single check. */
-export function spell(phrase: Phrase, fill = ({ text }: Placeholder): string => text): string {
+export function formatPhrase(phrase: Phrase, fill = ({ text }: Placeholder): string => text): string {
   if (typeof phrase === 'string') return phrase
   return phrase.parts.map(part => (typeof part === 'string' ? part : fill(part))).join('')
 }
 
 /** Fills in the placeholders, and omits the forecast. */
-export function spellBriefly(phrase: Phrase): string {
-  return spell(phrase, ({ of, text }) => (of === 'forecast' ? '' : text))
+export function formatPhraseBriefly(phrase: Phrase): string {
+  return formatPhrase(phrase, ({ of, text }) => (of === 'forecast' ? '' : text))
 }

@@ -17,7 +17,7 @@ import { makeFolder } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 
 /** Both servers are the same program. A header tells it which one HAProxy has chosen. */
-const spellConfig = (folder: string): string => `global
+const formatConfig = (folder: string): string => `global
   stats socket ${folder}/stats
   log stdout format rfc3164 local0
   log-send-hostname lb1
@@ -42,7 +42,7 @@ need('haproxy')('the real HAProxy', () => {
       response.writeHead(headers['x-server'] === 'app2' ? 500 : 200).end()
     })
     await once(app.listen(`${folder.path}/app`), 'listening')
-    const text: string = spellConfig(folder.path)
+    const text: string = formatConfig(folder.path)
     const log: string = folder.write('log', '')
     const output: number = openSync(log, 'a')
     const loaded: number = Date.now()

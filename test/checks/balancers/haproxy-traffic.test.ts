@@ -82,7 +82,7 @@ test.each([
   expect(Math.abs(Number(measureStretch(after, { requests, failures: {}, ms })) - expected)).toBeLessThan(100)
 })
 
-const spellLine = (status = 200, client = '192.0.2.50', path = '/a', state = '----'): string =>
+const formatLine = (status = 200, client = '192.0.2.50', path = '/a', state = '----'): string =>
   `${client}:4711 [02/Jan/2027:00:00:00.000] web web/a 0/0/0/${state === '----' ? 4 : -1}/5 ${status} 51 - - ${state} 1/1/0/0/0 0/0 "GET ${path} HTTP/1.1"`
 
 describe('a format', () => {
@@ -95,9 +95,9 @@ describe('a format', () => {
   test.each([
     [
       'option httpslog',
-      `${spellLine(500, '2001:db8::1', 'https://a.example/a?b')} 0/0/0/0/0 a.example/TLSv1.3/X`,
+      `${formatLine(500, '2001:db8::1', 'https://a.example/a?b')} 0/0/0/0/0 a.example/TLSv1.3/X`,
     ],
-    ['log-format "$HAPROXY_HTTP_LOG_FMT %[unique-id]"', `${spellLine(500)} 17`],
+    ['log-format "$HAPROXY_HTTP_LOG_FMT %[unique-id]"', `${formatLine(500)} 17`],
     [
       `log-format '{"pool":"%b","to":"%s","status":%ST,"ms":%Tr,"r":%{+Q}r}'`,
       '{"pool":"web","to":"a","status":500,"ms":4,"r":"GET /a"}',
@@ -125,11 +125,11 @@ describe('a format', () => {
 
   test('that begins with the text of a client could forge the lines of each frontend', () => {
     const lines: string = 'option httplog\nfrontend other\nlog-format "%[capture.req.hdr(0)] %b"'
-    expect(parse(lines, spellLine(500))).toBeUndefined()
+    expect(parse(lines, formatLine(500))).toBeUndefined()
   })
 
   test('shows that a 503 is for a client that gave up', () => {
-    expect(parse('option httplog', spellLine(503, '192.0.2.50', '/', 'CC--'))).toMatchObject({
+    expect(parse('option httplog', formatLine(503, '192.0.2.50', '/', 'CC--'))).toMatchObject({
       failure: undefined,
     })
   })
@@ -165,10 +165,10 @@ describe('a look', () => {
   }
   const repeat = (length: number, spell: (at: number) => string): string[] =>
     Array.from({ length }, (_, at) => spell(at).replace(':4711', `:${at}`))
-  const good: string[] = repeat(100, at => spellLine(200, `198.51.100.${at}`))
-  const bad: string[] = repeat(100, at => spellLine(500, `203.0.113.${at}`))
-  const ofOne: string[] = repeat(100, at => spellLine(500, '192.0.2.50', `/product/${at}`))
-  const ours: string[] = repeat(4, () => spellLine(200, '192.0.2.100', '/'))
+  const good: string[] = repeat(100, at => formatLine(200, `198.51.100.${at}`))
+  const bad: string[] = repeat(100, at => formatLine(500, `203.0.113.${at}`))
+  const ofOne: string[] = repeat(100, at => formatLine(500, '192.0.2.50', `/product/${at}`))
+  const ours: string[] = repeat(4, () => formatLine(200, '192.0.2.100', '/'))
 
   /** The deadline leaves no time for a second reading. */
   async function look(
@@ -260,7 +260,7 @@ describe('a look', () => {
   })
 
   test('counts the 503 of a frontend if the pages have worked, although their pool is gone', async () => {
-    const visit = (status: number) => repeat(50, at => spellLine(status, `198.51.100.${at}`, `/posts/${at}`))
+    const visit = (status: number) => repeat(50, at => formatLine(status, `198.51.100.${at}`, `/posts/${at}`))
     const denied: Scene = {
       counted: [0, 0],
       log: visit(503).map(each => each.replace('web/a', 'in/<NOSRV>')),

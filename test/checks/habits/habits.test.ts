@@ -9,7 +9,7 @@ import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import type { Check } from '../../../lib/checks/runtime/check.ts'
 import { commonOptions } from '../../../lib/plugin/options/common.ts'
 import { parseOptions } from '../../../lib/plugin/options/parse.ts'
-import { spell } from '../../../lib/plugin/result/phrase.ts'
+import { formatPhrase } from '../../../lib/plugin/result/phrase.ts'
 import { run } from '../../../lib/plugin/run/run.ts'
 import { makeHost } from '../../support/drift.ts'
 import { configFiles, mainPath, probesOf, scriptFacts } from '../../support/keepalived-config.ts'
@@ -63,7 +63,7 @@ async function findTroubles({ log }: Recording, host: Probes): Promise<Trouble[]
 
 async function findErrors(recording: Recording, host: Probes): Promise<string[]> {
   const troubles: Trouble[] = await findTroubles(recording, host)
-  return troubles.filter(({ state }) => state !== 'advice').map(({ text }) => spell(text))
+  return troubles.filter(({ state }) => state !== 'advice').map(({ text }) => formatPhrase(text))
 }
 
 describe.each(Object.entries(harmless))('%s', (name, habit) => {

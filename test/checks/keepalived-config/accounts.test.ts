@@ -7,7 +7,7 @@ import {
 } from '../../../lib/checks/keepalived-config/host/gather/accounts.ts'
 import { failure, type Outcome, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
-import { spellHint } from '../../../lib/plugin/result/action.ts'
+import { formatHint } from '../../../lib/plugin/result/action.ts'
 import { run } from '../../../lib/plugin/run/run.ts'
 import { within } from '../../support/deadline.ts'
 import { configFiles, goodConfig, mainPath, modelOf, probesOf } from '../../support/keepalived-config.ts'
@@ -99,7 +99,7 @@ describe('the user of scripts', () => {
 
   test('a hint contains only names that are safe in a command', async () => {
     const [found] = await lintAccounts(modelOf(withNotify('"/bin/true" -rf')), has)
-    expect(spellHint(found?.hint) ?? '').not.toContain('-rf')
+    expect(formatHint(found?.hint) ?? '').not.toContain('-rf')
   })
 })
 

@@ -3,7 +3,7 @@ import { thisHost } from '../../../lib/checks/core/phrase.ts'
 import { lintInterfaces } from '../../../lib/checks/keepalived-config/host/gather/interfaces.ts'
 import { parseNetDev } from '../../../lib/checks/parsers/host/parse-net-dev.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
-import { spellHint } from '../../../lib/plugin/result/action.ts'
+import { formatHint } from '../../../lib/plugin/result/action.ts'
 import { say } from '../../../lib/plugin/result/phrase.ts'
 import { goodConfig, modelOf } from '../../support/keepalived-config.ts'
 
@@ -87,12 +87,12 @@ describe('interfaces that keepalived looks for when it reads', () => {
   test('the hint names the interfaces of the host, but not all of many', () => {
     const text = goodConfig.replace('interface eth0', 'interface eth9')
     const [few] = lintInterfaces(modelOf(text), here('eth1', 'eth0'))
-    expect(spellHint(few?.hint)).toContain('(eth0, eth1)')
+    expect(formatHint(few?.hint)).toContain('(eth0, eth1)')
     const many = Array.from({ length: 40 }, (_, at) => `veth${at}`)
-    expect(spellHint(lintInterfaces(modelOf(text), here(...many))[0]?.hint)).toMatch(
+    expect(formatHint(lintInterfaces(modelOf(text), here(...many))[0]?.hint)).toMatch(
       /\(veth0, .* and 34 more\)/,
     )
-    expect(spellHint(lintInterfaces(modelOf(text), here())[0]?.hint)).toContain('lo')
+    expect(formatHint(lintInterfaces(modelOf(text), here())[0]?.hint)).toContain('lo')
   })
 
   test('with dynamic_interfaces keepalived waits for them', () => {

@@ -3,7 +3,7 @@ import { thisHost } from '../../../lib/checks/core/phrase.ts'
 import { hasUnicast, lintUnicast } from '../../../lib/checks/keepalived-config/host/gather/addresses.ts'
 import { parseInterfaces } from '../../../lib/checks/parsers/host/parse-interfaces.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
-import { spellHint } from '../../../lib/plugin/result/action.ts'
+import { formatHint } from '../../../lib/plugin/result/action.ts'
 import { say } from '../../../lib/plugin/result/phrase.ts'
 import { goodConfig, modelOf } from '../../support/keepalived-config.ts'
 
@@ -46,10 +46,10 @@ describe('unicast addresses beside those of the host', () => {
 
   test('the hint names the addresses of this host from which adverts can come', () => {
     const [found] = lintUnicast(modelOf(unicast('192.0.2.3', '192.0.2.2')), hostWith('192.0.2.2', 'fe80::2'))
-    expect(spellHint(found?.hint)).toContain('(192.0.2.2 on eth0)')
+    expect(formatHint(found?.hint)).toContain('(192.0.2.2 on eth0)')
     const many = Array.from({ length: 9 }, (_, at) => `192.0.2.${at + 20}`)
     const [other] = lintUnicast(modelOf(unicast('192.0.2.3', '192.0.2.4')), hostWith(...many))
-    expect(spellHint(other?.hint)).toContain('192.0.2.23 on eth0 and 5 more')
+    expect(formatHint(other?.hint)).toContain('192.0.2.23 on eth0 and 5 more')
   })
 
   test('addresses that cannot be read are not reported as missing', () => {

@@ -4,7 +4,7 @@ import type { LocalFacts } from '../../../lib/checks/lvs-director/facts.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import { commonOptions } from '../../../lib/plugin/options/common.ts'
 import { parseOptions } from '../../../lib/plugin/options/parse.ts'
-import { spell } from '../../../lib/plugin/result/phrase.ts'
+import { formatPhrase } from '../../../lib/plugin/result/phrase.ts'
 import { makeHost } from '../../support/drift.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
 
@@ -91,7 +91,7 @@ async function findErrors(messages: readonly string[], host: { config?: string; 
   )) as { local: LocalFacts }
   if (local.log?.ok !== true) throw new Error('the check has not read the log')
   expect(local.log.value.lines).toBe(messages.length)
-  return local.log.value.troubles.map(({ id, text }) => `${id}: ${spell(text).split(' when ')[0]}`)
+  return local.log.value.troubles.map(({ id, text }) => `${id}: ${formatPhrase(text).split(' when ')[0]}`)
 }
 
 describe('entries that exist already are not an error if they are as configured', () => {

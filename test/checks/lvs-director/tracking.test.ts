@@ -4,7 +4,7 @@ import type { LocalFacts } from '../../../lib/checks/lvs-director/facts.ts'
 import type { DirectorOptions } from '../../../lib/checks/lvs-director/options.ts'
 import type { BalancedService } from '../../../lib/checks/lvs-director/packet-filter/facts.ts'
 import { judgePacketFilter } from '../../../lib/checks/lvs-director/packet-filter/judge/packet-filter.ts'
-import { spellHint } from '../../../lib/plugin/result/action.ts'
+import { formatHint } from '../../../lib/plugin/result/action.ts'
 import { vip, vip6 } from './edits.ts'
 import { filtered } from './filters.ts'
 
@@ -37,7 +37,7 @@ function judge(...setting: Parameters<typeof filtered>): Record<string, string |
     viewDirector(filtered(...setting).local as LocalFacts, {} as DirectorOptions),
   )
   return Object.fromEntries(
-    findings.flatMap(({ rule, actions }) => (rule ? [[rule, spellHint(actions)]] : [])),
+    findings.flatMap(({ rule, actions }) => (rule ? [[rule, formatHint(actions)]] : [])),
   )
 }
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { fitHints } from '../../../lib/checks/advice/fit-hints.ts'
 import { type Command, daemon, runAfter, runCommand } from '../../../lib/checks/core/action.ts'
 import type { Manager } from '../../../lib/checks/probe/host/keepalived-manager.ts'
-import { spellHint } from '../../../lib/plugin/result/action.ts'
+import { formatHint } from '../../../lib/plugin/result/action.ts'
 import { state } from '../../../lib/plugin/result/finding.ts'
 
 const docker: Manager = { isContainer: true, engine: 'docker', id: 'ab'.repeat(32), pid: 7 }
@@ -43,13 +43,13 @@ test.each<[Command, Manager, string]>([
   ['systemctl start haproxy', docker, 'Run: systemctl start haproxy'],
 ])('writes a command that works (%#)', (command, manager, expected) => {
   const finding = state('CRITICAL', 'a problem', { actions: [runCommand(command)] })
-  expect(spellHint(fitHints(finding, manager).actions)).toBe(expected)
+  expect(formatHint(fitHints(finding, manager).actions)).toBe(expected)
 })
 
 test('words take the place of a command for an unknown container', () => {
   const finding = state('CRITICAL', 'a problem', { actions: [runAfter('Fix it, then', daemon.start)] })
-  expect(spellHint(finding.actions)).toBe('Fix it, then run: systemctl start keepalived')
-  expect(spellHint(fitHints(finding, { isContainer: true }).actions)).toBe(
+  expect(formatHint(finding.actions)).toBe('Fix it, then run: systemctl start keepalived')
+  expect(formatHint(fitHints(finding, { isContainer: true }).actions)).toBe(
     'Fix it, then start the container of keepalived',
   )
 })

@@ -5,7 +5,7 @@ import { hasMoved } from '../../../lib/cluster/predict/moves.ts'
 import { stateOf } from '../../../lib/cluster/predict/prediction.ts'
 import { roleNumbers } from '../../../lib/cluster/tell/metrics/families.ts'
 import { readMemory } from '../../../lib/cluster/wire/memory.ts'
-import { spell } from '../../../lib/plugin/result/phrase.ts'
+import { formatPhrase } from '../../../lib/plugin/result/phrase.ts'
 import { exitCodes, type State, worst } from '../../../lib/plugin/result/state.ts'
 import { questions, type Views } from './views.ts'
 
@@ -82,8 +82,9 @@ function compareHosts(views: Views): string[] {
   const rows = picture?.services.flatMap(({ servers }) => servers) ?? []
   const isBlamed = (name: string) => causes.some(({ hosts }) => hosts.includes(name))
   const [, serving = ''] =
-    /^(?:Clients are served by|Our own requests work via) ([^.]+)/.exec(spell(views.check('clients').text)) ??
-    []
+    /^(?:Clients are served by|Our own requests work via) ([^.]+)/.exec(
+      formatPhrase(views.check('clients').text),
+    ) ?? []
   const standing = /^(.*) stands? by/.exec(views.board.verdicts.reserve.text)?.[1] ?? ''
   const ofAll = [...directors, ...realServers].flatMap(({ name: host }) =>
     same(`the causes on ${host}`, {
@@ -264,7 +265,7 @@ function compareFailures(views: Views): string[] {
       `what-if is safe, but check_lvs_failover is ${failover.state}`,
     ),
     ...implies(
-      /clients are served after/.test(spell(failover.text)) && cluster.planned.length === 0,
+      /clients are served after/.test(formatPhrase(failover.text)) && cluster.planned.length === 0,
       isSafe,
       'only check_lvs_failover is safe',
     ),

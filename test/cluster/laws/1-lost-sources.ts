@@ -1,7 +1,7 @@
 /** Losing a source, or letting it grow old, never makes a claim stronger. If an alarm rested on it, the result is not a plain OK. */
 
 import { stateOf } from '../../../lib/cluster/predict/prediction.ts'
-import { spell } from '../../../lib/plugin/result/phrase.ts'
+import { formatPhrase } from '../../../lib/plugin/result/phrase.ts'
 import type { State } from '../../../lib/plugin/result/state.ts'
 import type { Law, Trial } from './support/law.ts'
 import { ageAnswers, listLosses } from './support/losses.ts'
@@ -49,12 +49,12 @@ function compareVerdicts(before: Output, after: Output): Trial['demands'] {
   return {
     'status does not become a plain OK': holds(({ status }) => isPlainOk(status.state, status.sentence)),
     'Clients does not become a plain OK': holds(({ clients }) =>
-      isPlainOk(clients.state, spell(clients.text)),
+      isPlainOk(clients.state, formatPhrase(clients.text)),
     ),
     'a recovery of Clients admits the loss':
       !isAlarm(before.clients) || after.clients.state !== 'OK' || admission.test(readMail(after.clients)),
     'Redundancy does not become a plain OK': holds(({ redundancy }) =>
-      isPlainOk(redundancy.state, spell(redundancy.text)),
+      isPlainOk(redundancy.state, formatPhrase(redundancy.text)),
     ),
   }
 }

@@ -19,7 +19,7 @@ import type { BootAnswer, BootFact } from '../../../lib/cluster/wire/boot.ts'
 import type { OwnDescription } from '../../../lib/cluster/wire/description/description.ts'
 import { readDescription } from '../../../lib/cluster/wire/description/read.ts'
 import { cleanCommand } from '../../../lib/plugin/output/show-command.ts'
-import { spellHint } from '../../../lib/plugin/result/action.ts'
+import { formatHint } from '../../../lib/plugin/result/action.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
 import { makeFolder } from '../../support/temporary.ts'
@@ -81,8 +81,8 @@ function judge(
 }
 
 const listStates = ({ concerns }: Return): string[] => concerns.map(({ state, rule }) => `${state} ${rule}`)
-const spell = ({ concerns }: Return): string[] =>
-  concerns.flatMap(({ text, because = '', actions }) => [text, because, spellHint(actions) ?? ''])
+const format = ({ concerns }: Return): string[] =>
+  concerns.flatMap(({ text, because = '', actions }) => [text, because, formatHint(actions) ?? ''])
 
 const keepalived: BootFact = {
   kind: 'keepalived',
@@ -121,7 +121,7 @@ describe('a director', () => {
       'WARNING lost-at-boot',
       'WARNING lost-at-boot',
     ])
-    expect(spell(result).slice(0, 3)).toEqual([
+    expect(format(result).slice(0, 3)).toEqual([
       'keepalived does not start',
       'keepalived.service is not enabled',
       'Run: systemctl enable keepalived.service',
@@ -143,7 +143,7 @@ describe('a director', () => {
   ])('needs its interface for the start of keepalived, unless it waits for it: %j', (scene, starts, end) => {
     const link: BootFact = { kind: 'interface', name: 'eth0', type: 'vlan', ...disabled('vlan.service') }
     const result = judge('d1', [keepalived, link], scene)
-    expect([result.startsKeepalived, spell(result)[0]]).toEqual([starts, `the interface eth0 is gone${end}`])
+    expect([result.startsKeepalived, format(result)[0]]).toEqual([starts, `the interface eth0 is gone${end}`])
   })
 
   test('gets a command that writes a setting of IPVS, and loads the module before it', () => {
@@ -226,7 +226,7 @@ describe('a director', () => {
         about,
       }),
     ]
-    expect(spell(judge('d1', [keepalived], { reports }))[0]).toBe(
+    expect(format(judge('d1', [keepalived], { reports }))[0]).toBe(
       `the weight of ${web} in TCP ${vip}:80 may be gone`,
     )
     // An older agent only reports that a command of ipvsadm names these addresses.
@@ -252,7 +252,7 @@ describe('a real server', () => {
   test('with a script that cannot run has one concern', () => {
     const result = judge(web, [program, { ...address, ...ofWindows }, { ...arp, ...ofWindows }])
     expect(listStates(result)).toEqual(['CRITICAL lost-at-boot'])
-    expect(spell(result).slice(0, 2)).toEqual([
+    expect(format(result).slice(0, 2)).toEqual([
       `the VIP ${vip} on lo and net.ipv4.conf.all.arp_ignore = 1 are gone, and the clients that the directors send there get no answer`,
       '/etc/init.d/lvs_real cannot run: it has Windows line ends (CR LF)',
     ])
@@ -316,7 +316,7 @@ describe('a real server', () => {
     expect(asked).toEqual([
       expect.stringMatching(`--call 'check_lvs_realserver .*--vip ${vip} -p 80.*' --boot$`),
     ])
-    expect([listStates(result), spell(result)[2]]).toEqual([
+    expect([listStates(result), format(result)[2]]).toEqual([
       ['UNKNOWN boot-unknown'],
       'Install nagios-plugins-lvs 0.10.0 or later there',
     ])

@@ -6,7 +6,7 @@ import { stateOf } from '../../../lib/cluster/predict/prediction.ts'
 import { findEnd, followClients } from '../../../lib/cluster/predict/way/follow.ts'
 import type { LocalService, Report } from '../../../lib/cluster/wire/answer.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
-import { spell } from '../../../lib/plugin/result/phrase.ts'
+import { formatPhrase } from '../../../lib/plugin/result/phrase.ts'
 import { Views } from '../agreement/views.ts'
 import * as files from '../commands/what-if/support.ts'
 import { balancing, instance, pair, tracking, vip } from '../lvs-failover/cluster.ts'
@@ -176,7 +176,7 @@ describe('the present', () => {
 
   test('Clients cannot tell while no director has described itself, although a request succeeds', async () => {
     const { state, text } = new Views(await lookAt(pair(instance, silent, silent), program)).check('clients')
-    expect([state, spell(text)]).toEqual(['UNKNOWN', expect.stringContaining('may be missing')])
+    expect([state, formatPhrase(text)]).toEqual(['UNKNOWN', expect.stringContaining('may be missing')])
     expect(new Views(await lookAt(pair(instance, {}, silent), program)).check('clients').state).toBe('OK')
   })
 

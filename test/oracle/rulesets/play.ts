@@ -13,7 +13,7 @@ import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { world } from '../../../lib/checks/runtime/real-probes.ts'
 import type { FirewallFacts } from '../../../lib/checks/shared/packet-filter/facts.ts'
 import { readPacketFilter } from '../../../lib/checks/shared/packet-filter/gather.ts'
-import { spell } from '../../../lib/plugin/result/phrase.ts'
+import { formatPhrase } from '../../../lib/plugin/result/phrase.ts'
 import { readOptions } from '../../../scripts/options.ts'
 import { within } from '../../support/deadline.ts'
 import { makeRandom } from '../predictions/random.ts'
@@ -116,9 +116,9 @@ async function judge(read: FirewallFacts, target: Target): Promise<{ verdict: Ve
       state: [],
     },
   )
-  if (found?.state === 'CRITICAL') return { verdict: 'blocked', text: spell(found.text) }
-  if (found?.state === 'WARNING') return { verdict: 'limited', text: spell(found.text) }
-  const text = found === undefined ? gaps[0] : spell(found.text)
+  if (found?.state === 'CRITICAL') return { verdict: 'blocked', text: formatPhrase(found.text) }
+  if (found?.state === 'WARNING') return { verdict: 'limited', text: formatPhrase(found.text) }
+  const text = found === undefined ? gaps[0] : formatPhrase(found.text)
   return text === undefined ? { verdict: 'passes', text: 'OK' } : { verdict: 'not checked', text }
 }
 

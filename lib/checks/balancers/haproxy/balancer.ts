@@ -10,7 +10,7 @@ const switches: Readonly<Record<Switch, { state: string; purpose: string; edit: 
 
 const usualReload: string = 'haproxy -c -f /etc/haproxy/haproxy.cfg && systemctl reload haproxy'
 
-function spellServer({ pool, server: { name } }: SwitchRequest['servers'][number]): string {
+function formatServer({ pool, server: { name } }: SwitchRequest['servers'][number]): string {
   return name.includes('/') ? name : `${pool.name}/${name}`
 }
 
@@ -20,7 +20,7 @@ function isAskedForRole({ pool, server }: SwitchRequest['servers'][number]): boo
 }
 
 /** For awk, on lines with a pool, a server and its sessions. @param name `SERVER`, or `POOL/SERVER` */
-function spellFilter(name: string): string {
+function formatFilter(name: string): string {
   const [server, pool] = name.split('/').toReversed()
   return `${pool === undefined ? '' : `$1 == "${pool}" && `}$2 == "${server}" && $3`
 }
@@ -32,12 +32,12 @@ export const haproxy: Balancer = {
     `Add the word check to ${servers ? `the server line of ${servers}` : 'its server line'}`,
   switchServers({ to, directors, subject, servers, socket, reload = usualReload }) {
     const { state, purpose, edit } = switches[to]
-    const names = new Set(servers.map(spellServer))
-    const withRole = new Set(servers.filter(isAskedForRole).map(spellServer))
+    const names = new Set(servers.map(formatServer))
+    const withRole = new Set(servers.filter(isAskedForRole).map(formatServer))
     // After maintenance, a server counts as up until its first health check. A replica would get writes meanwhile.
-    const spellOrder = (name: string): string =>
+    const formatOrder = (name: string): string =>
       `set server ${name} state ${state}${to === 'ready' && withRole.has(name) ? `; set server ${name} health down` : ''}`
-    const command: string = [...names].map(spellOrder).join('; ')
+    const command: string = [...names].map(formatOrder).join('; ')
     if (socket !== undefined && /^[\w./:; -]+$/.test(command + socket))
       return fix(`On ${directors}, ${purpose} ${subject} as root`, `echo '${command}' | socat - ${socket}`)
     const lines = new Set([...names].map(each => `server ${each.replace(/.*\//, '')}`))
@@ -48,7 +48,7 @@ export const haproxy: Balancer = {
   spellCount({ servers, socket }) {
     const names: string[] = [...new Set(servers.map(({ server }) => server.name))]
     if (socket === undefined || !/^[\w./:-]+$/.test(names.join('') + socket)) return undefined
-    const filter: string = names.map(spellFilter).join('; ')
+    const filter: string = names.map(formatFilter).join('; ')
     return `echo 'show stat' | socat - ${socket} | cut -d, -f1,2,5 | awk -F, '${filter}'`
   },
   timeoutSetting: 'timeout server',

@@ -33,7 +33,7 @@ const maxFormatLength: number = 8_000
 export function readRequestLog(fronts: readonly Section[], all: readonly Section[]): RequestLog {
   const formats: string[] = [...new Set(fronts.flatMap(each => findFormat(inherit(each)) ?? []))]
   const isSafe: boolean =
-    formats.length <= maxFormats && formats.every(each => spellFormat(each).includes('(?<pool>'))
+    formats.length <= maxFormats && formats.every(each => toLinePattern(each).includes('(?<pool>'))
   const filters = /^(?:dontlog-normal|log-separate-errors|set-log-level|sample)$/
   return {
     formats: isSafe ? formats : [],
@@ -67,7 +67,7 @@ const groups: Readonly<Record<string, string>> = {
 }
 
 /** It ends before the first text of a client. Each field ends at one character, so it never backtracks far. */
-function spellPattern(format: string): string {
+function toTextPattern(format: string): string {
   const [start = '', ...rest] = format
     .replace(/%\{[^}]{0,20}\}o ?/, '')
     .replace(/%\([^()]{0,99}\)/g, '%')
@@ -80,7 +80,7 @@ function spellPattern(format: string): string {
   const optional: string[] = []
   for (let at = 0; at < rest.length; at += 2) {
     const [name = '', after = ''] = rest.slice(at, at + 2)
-    const field: string | undefined = spellField(name, after, rest[at + 2])
+    const field: string | undefined = toFieldPattern(name, after, rest[at + 2])
     if (field === undefined || (name === 'ci' && named.has('client'))) break
     const group: string | undefined = getOwn(groups, name)
     const isNew: boolean = group !== undefined && !named.has(group)
@@ -93,7 +93,7 @@ function spellPattern(format: string): string {
 }
 
 /** @param after the text between this variable and the next one */
-function spellField(name: string, after: string, next: string | undefined): string | undefined {
+function toFieldPattern(name: string, after: string, next: string | undefined): string | undefined {
   if (name === 'CC' || name === 'CS') return '-'
   if (/^\d/.test(after) || (after === '' && next !== undefined)) return undefined
   if (numbers.test(name)) return String.raw`[+-]?\d{1,15}`
@@ -110,7 +110,7 @@ const jsonPath: string = '(?=(?:"(?:https?://[^ /"]{0,260})?(?<path>/[^ ?"]{0,20
 const maxJsonLength: number = 16_384
 
 /** With +json, HAProxy only writes the fields with a name, and escapes each text. So a text of a client may come first. */
-function spellJsonPattern(format: string): string {
+function toJsonPattern(format: string): string {
   const named = new Set<string>()
   const fields = [...format.matchAll(namedField).take(maxFields)].map(([, key = '', name = '']) => {
     const group = /^H(?:U|PO?)$/.test(name) ? 'path' : getOwn(groups, name)
@@ -128,10 +128,10 @@ function spellJsonPattern(format: string): string {
   return `^\\{${needed.join(', ')}`
 }
 
-function spellFormat(format: string): string {
+function toLinePattern(format: string): string {
   // A huge pattern does not compile.
   if (format.length > maxFormatLength) return ''
-  return jsonFlag.test(format) ? spellJsonPattern(format) : spellPattern(format)
+  return jsonFlag.test(format) ? toJsonPattern(format) : toTextPattern(format)
 }
 
 export interface LinePattern {
@@ -140,7 +140,7 @@ export interface LinePattern {
 }
 
 export function compileFormats(formats: readonly string[]): LinePattern[] {
-  return formats.map(each => ({ pattern: new RegExp(spellFormat(each)), isJson: jsonFlag.test(each) }))
+  return formats.map(each => ({ pattern: new RegExp(toLinePattern(each)), isJson: jsonFlag.test(each) }))
 }
 
 const usualPatterns: readonly string[] = [httplog, tcplog]

@@ -1,8 +1,8 @@
 import { group, state } from '@lvs/plugin'
 import { describeUnmatched } from '@lvs/plugin/runner'
-import { joinWords, quoteWord, say, spell, withVerb } from '@lvs/plugin/text'
+import { formatPhrase, joinWords, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import { withoutForecast } from '#advice/forecast.ts'
-import { spellLog } from '#balancers/balancers.ts'
+import { formatLogCommand } from '#balancers/balancers.ts'
 import { describeSkipped } from '#balancers/program.ts'
 import { fix, look } from '#core/action.ts'
 import { thisHost } from '#core/phrase.ts'
@@ -143,7 +143,7 @@ function addLoggedError(finding: Finding, { programs = [] }: LocalFacts): Findin
     services.some(key => finding.about?.services?.includes(key)),
   )
   if (program?.error === undefined) return finding
-  const log: string | undefined = spellLog(program)
+  const log: string | undefined = formatLogCommand(program)
   return {
     ...finding,
     text: say`${finding.text}. ${program.name} has logged: ${program.error.text}`,
@@ -175,7 +175,7 @@ function reportAsHolder(finding: Finding): Finding {
 function reportAsStandby({ rule, text, about, values, actions }: Finding): Finding {
   return report('standby-unready', say`${thisHost} would not serve after a failover: ${text}`, {
     about,
-    values: { ...values, checksPass: undefined, role: 'standby', reason: rule, symptom: spell(text) },
+    values: { ...values, checksPass: undefined, role: 'standby', reason: rule, symptom: formatPhrase(text) },
     actions,
   })
 }

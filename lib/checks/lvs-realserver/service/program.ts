@@ -35,7 +35,7 @@ export function explainClosed(
   if (blocked !== undefined && own?.error === undefined) {
     const { program, vips: absent } = blocked
     const reason: string = `: ${program} cannot bind ${joinWords(absent, 3)} without ip_nonlocal_bind`
-    return { unit: own?.unit, reason, actions: [allowAbsent(absent, own && spellRestart(own))] }
+    return { unit: own?.unit, reason, actions: [allowAbsent(absent, own && formatRestartCommand(own))] }
   }
   if (own !== undefined) {
     const { unit, error } = own
@@ -63,7 +63,7 @@ function describeUnit({ unit, state, seconds }: Unit): string {
   return `${unit} ${endings[state]}`
 }
 
-function spellRestart({ unit, state, isDisabled }: Unit): string {
+function formatRestartCommand({ unit, state, isDisabled }: Unit): string {
   const start = commandToStart(
     unit,
     state === 'masked' || state === 'disabled' ? state : isDisabled && 'disabled',
@@ -76,7 +76,7 @@ function spellRestart({ unit, state, isDisabled }: Unit): string {
 
 function adviseUnit(own: Unit, vips: readonly string[]): Action[] {
   const { unit, state, error = '' } = own
-  const again: string = spellRestart(own)
+  const again: string = formatRestartCommand(own)
   if (state !== 'failed' && state !== 'restarting') return [runCommand(again)]
   const words: string[] = error.split(/[^\w.:]+/)
   const absent = /cannot assign requested address/i.test(error)

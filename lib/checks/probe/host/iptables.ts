@@ -114,9 +114,9 @@ async function addVariant(save: Save, program: string, probes: Asking, deadline:
 }
 
 function hasSameRules(one: Save, other: Save): boolean {
-  const spell = ({ ruleset }: Save) =>
+  const format = ({ ruleset }: Save) =>
     JSON.stringify(ruleset.map(each => ({ ...each, table: tableOf(each) })))
-  return one === other || spell(one) === spell(other)
+  return one === other || format(one) === format(other)
 }
 
 /** `filter` */

@@ -34,12 +34,12 @@ function readFibTrie(text: string): string[] {
 /** `20010db8000000000000000000000010 02 40 00 80     eth0` */
 function readIfInet6(text: string): string[] {
   return [...text.matchAll(/^([0-9a-f]{32}) /gm)].flatMap(([, digits = '']) => {
-    const address = parseAddress(spellOut(digits))
+    const address = parseAddress(formatHexAddress(digits))
     return address === undefined ? [] : [address.text]
   })
 }
 
-function spellOut(digits: string): string {
+function formatHexAddress(digits: string): string {
   return (digits.match(/.{4}/g) ?? []).join(':')
 }
 
@@ -107,6 +107,6 @@ function readLocalRoutes6(text: string): Network[] {
   return [...lines].flatMap(([, digits = '', prefix = '']) =>
     prefix === '00'
       ? []
-      : { address: parseAddress(spellOut(digits))?.text ?? '', prefix: Number.parseInt(prefix, 16) },
+      : { address: parseAddress(formatHexAddress(digits))?.text ?? '', prefix: Number.parseInt(prefix, 16) },
   )
 }

@@ -1,5 +1,5 @@
 import type { CommonValues } from '@lvs/plugin/runner'
-import { spellAction } from '@lvs/plugin/text'
+import { formatAction } from '@lvs/plugin/text'
 import { makeReporter } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'
 import { follow } from '#parsers/firewall/follow.ts'
@@ -123,7 +123,7 @@ export function reportUnreadable(
   if (state.findLast(({ rule }) => rule === 'firewall-unreadable')?.state !== 'OK')
     return report('firewall-unreadable', `the packet filter rules are unknown: ${text}`, { actions: hint })
   const actions = hint.slice(0, 1)
-  const sentences = [`the packet filter was not checked: ${text}`, ...actions.map(spellAction)]
+  const sentences = [`the packet filter was not checked: ${text}`, ...actions.map(formatAction)]
   const finding = report('firewall-unreadable', sentences.join('. '), { actions })
   return { ...finding, state: 'OK', clients: 'nothing yet' }
 }

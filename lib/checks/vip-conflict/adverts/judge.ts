@@ -1,5 +1,5 @@
 import { state } from '@lvs/plugin'
-import { clean, type Phrase, quote, say, spell } from '@lvs/plugin/text'
+import { clean, formatPhrase, type Phrase, quote, say } from '@lvs/plugin/text'
 import { type Action, elsewhere, fix, look, rollOut } from '#core/action.ts'
 import { type About, joinAbout } from '#core/finding.ts'
 import { hostAt } from '#core/phrase.ts'
@@ -39,7 +39,9 @@ export function judgeAdverts(heard: AdvertFacts, facts: ConflictFacts): Finding[
     ...judgeSilence(heard, senders, facts),
   ]
   if (problems.length > 0 || ours.length === 0) return problems
-  const details = ours.map(each => `virtual router ${each.vrid}: ${spell(describeSender(each, facts))}`)
+  const details = ours.map(
+    each => `virtual router ${each.vrid}: ${formatPhrase(describeSender(each, facts))}`,
+  )
   return [state('OK', `one director sends the VRRP adverts on ${device}`, { details })]
 }
 

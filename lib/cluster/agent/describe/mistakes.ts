@@ -3,7 +3,7 @@ import { type Config, type ConfigRule, conceal, linesOf } from '@lvs/checks/pars
 import { success } from '@lvs/checks/probe'
 import { allowForUnknownFiles, lintInterfaces, configRules as rules, stateOf } from '@lvs/checks/rules'
 import { severity } from '@lvs/plugin'
-import { listSome, shorten, spell } from '@lvs/plugin/text'
+import { formatPhrase, listSome, shorten } from '@lvs/plugin/text'
 import type { Mistake } from '#wire/description/description.ts'
 import { maxListed } from '#wire/description/max-listed.ts'
 
@@ -40,7 +40,7 @@ export function listMistakes(
       return {
         rule,
         text: shorten(
-          spell(text, () => 'the director'),
+          formatPhrase(text, () => 'the director'),
           maxListed.characters,
         ),
         place: mark && `${mark.file}:${mark.line}`,

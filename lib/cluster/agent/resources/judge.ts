@@ -93,7 +93,7 @@ function judgeDisks({ name, about, logged, disks }: ProgramShortages, describe: 
   })
 }
 
-function spellReload({ name, reload }: ProgramShortages): string {
+function formatReloadCommand({ name, reload }: ProgramShortages): string {
   return reload ?? `${name} -t && ${name} -s reload`
 }
 
@@ -106,7 +106,10 @@ function judgeConnections(program: ProgramShortages, describe: Describe): Findin
     ? say`${name} on ${thisHost} has reached its limit of ${count(limit, 'connection')} (worker_connections)`
     : say`${name} on ${thisHost} uses ${used} of ${count(limit, 'connection')} (worker_connections). At the limit, it drops clients`
   const actions = [
-    fix('Raise worker_connections, set worker_rlimit_nofile to twice that, then run', spellReload(program)),
+    fix(
+      'Raise worker_connections, set worker_rlimit_nofile to twice that, then run',
+      formatReloadCommand(program),
+    ),
     look('See who has the connections', 'ss -Htn state established'),
   ]
   return [report('no-connections', text, { ...describe(isReached, about), values: { used, limit }, actions })]

@@ -12,7 +12,7 @@ import { Refusal } from '#site/options/refusal.ts'
 import { expandWords } from '#site/options/typed-words.ts'
 import type { SavedLook } from '#wire/saved-look.ts'
 import { type Asking, takeLooks } from '../status/answer.ts'
-import { loadLooks, spellRefusal } from '../status/from.ts'
+import { formatRefusal, loadLooks } from '../status/from.ts'
 import { withProgress } from '../status/progress.ts'
 import { listSiteFiles } from '../status/site-files.ts'
 import { compareHosts, compareWithDisk, compareWithLook, compareWithTime, type Diff } from './compare.ts'
@@ -32,7 +32,7 @@ export async function runDiff(
     const all: Diff[] = await listDiffs(parsed.values, signal, program)
     return parsed.values.output === 'json' ? renderJson(all) : renderText(all)
   } catch (error) {
-    return { exitCode: exitCodes.UNKNOWN, stdout: renderLine('LVS DIFF', 'UNKNOWN', spellRefusal(error)) }
+    return { exitCode: exitCodes.UNKNOWN, stdout: renderLine('LVS DIFF', 'UNKNOWN', formatRefusal(error)) }
   }
 }
 

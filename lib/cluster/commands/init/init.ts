@@ -10,7 +10,7 @@ import {
   renderLine,
   startDeadline,
 } from '@lvs/plugin/runner'
-import { clean, quote, quoteWord, spellAction } from '@lvs/plugin/text'
+import { clean, formatAction, quote, quoteWord } from '@lvs/plugin/text'
 import type { Context, Loaders } from '#agent/run-check.ts'
 import { parseCommand } from '#core/command.ts'
 import { findCluster } from '#look/find-cluster.ts'
@@ -113,7 +113,7 @@ function chooseName({ cluster, out = '' }: InitOptions): string {
 }
 
 function refuse({ message, hint = [] }: Refusal): Result {
-  const actions: string[] = hint.map(each => `${clean(spellAction(each))}\n`)
+  const actions: string[] = hint.map(each => `${clean(formatAction(each))}\n`)
   return {
     exitCode: exitCodes.UNKNOWN,
     stdout: renderLine('LVS INIT', 'UNKNOWN', message) + actions.join(''),

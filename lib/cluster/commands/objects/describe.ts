@@ -1,6 +1,6 @@
 import { fix, look } from '@lvs/checks/core'
 import { type Deadline, group, state } from '@lvs/plugin'
-import { count, plural, say, spellAction } from '@lvs/plugin/text'
+import { count, formatAction, plural, say } from '@lvs/plugin/text'
 import type { Finding } from '#rules/findings.ts'
 import type { Plan, PlanHost } from '#site/plan/plan.ts'
 import type { Publication, PublishReport, PublishSettings } from './publish/publication.ts'
@@ -69,7 +69,7 @@ function describeVerification({ verification }: PublishReport, { format }: Publi
   const { reason, command, hint = [] } = verification
   return [
     `not verified: ${reason}`,
-    ...[...hint, look('Verify them yourself', command)].map(action => `hint: ${spellAction(action)}`),
+    ...[...hint, look('Verify them yourself', command)].map(action => `hint: ${formatAction(action)}`),
   ]
 }
 

@@ -8,7 +8,7 @@ import { delegateCommands, explainSystemError, statOf } from '@lvs/checks/probe'
 import { version } from '@lvs/checks/runtime'
 import { exitCodes, state } from '@lvs/plugin'
 import { asksFor, defaultsOf, mayColour, type Result, renderText } from '@lvs/plugin/runner'
-import { codeOf, quote, spell } from '@lvs/plugin/text'
+import { codeOf, formatPhrase, quote } from '@lvs/plugin/text'
 import type { Loaders } from '#agent/run-check.ts'
 import { parseCommand } from '#core/command.ts'
 import type { Finding } from '#rules/findings.ts'
@@ -79,7 +79,7 @@ async function serve(options: ServeOptions, signal: AbortSignal, registry: Loade
     log.event(`lvs-checks serve ${version} has started`)
     await runner.connections.open(join(options.folder, 'ssh'))
     fronts.push(serveIcinga(options, runner, log), serveNagios(options.nagios, options.folder, runner, log))
-    reportToSystemd(() => spell(describe().text))
+    reportToSystemd(() => formatPhrase(describe().text))
     log.event(await Promise.race([stopped, waitForUpgrade()]))
     await Promise.all(fronts.map(front => front.stop()))
     await runner.connections.close()

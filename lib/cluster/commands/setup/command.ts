@@ -2,7 +2,7 @@ import { fix } from '@lvs/checks/core'
 import { locateProgram } from '@lvs/checks/probe'
 import { exitCodes } from '@lvs/plugin'
 import { asksFor, type Result } from '@lvs/plugin/runner'
-import { count, spellAction } from '@lvs/plugin/text'
+import { count, formatAction } from '@lvs/plugin/text'
 import { parseCommand } from '#core/command.ts'
 import { Refusal } from '#site/options/refusal.ts'
 import { nameWork } from '../ssh/setup.ts'
@@ -138,5 +138,5 @@ function printFailure(terminal: Terminal, error: unknown): void {
   const { details = [], hint = [] } = error instanceof Refusal ? error : {}
   terminal.print(`LVS SETUP UNKNOWN - ${error.message}`)
   for (const line of details) terminal.print(`  ${line}`)
-  for (const action of hint) terminal.print(spellAction(action))
+  for (const action of hint) terminal.print(formatAction(action))
 }

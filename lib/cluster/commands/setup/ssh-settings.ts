@@ -27,10 +27,10 @@ export async function findCommonJump(
   const jumps = new Set(configs.map(each => each.get('proxyjump')))
   const [jump] = jumps
   if (jump === undefined || jumps.size > 1) return undefined
-  return (await Promise.all(jump.split(',').map(each => spellJump(each, read)))).join(',')
+  return (await Promise.all(jump.split(',').map(each => formatJump(each, read)))).join(',')
 }
 
-async function spellJump(word: string, read: ConfigReader): Promise<string> {
+async function formatJump(word: string, read: ConfigReader): Promise<string> {
   const typed: TypedHost | undefined = parseTypedHost(word)
   if (typed === undefined) return word
   const { target, port } = await findWay(typed, read)

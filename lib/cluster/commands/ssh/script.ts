@@ -254,7 +254,7 @@ function quoteSettings(settings: string): string {
 }
 
 /** For the command in authorized_keys. sshd reads \" as a quotation mark, and leaves all other backslashes to the shell. */
-export function spellAllowed(allowed: readonly string[]): string {
+export function formatAllowed(allowed: readonly string[]): string {
   return allowed
     .map(each => ` --allow ${quoteWord(each)}`)
     .join('')
@@ -274,6 +274,6 @@ export function renderSettings({ address, allowed, calls }: Target, opensDoor: b
     throw new RangeError(
       `an option for ${address} contains a control character, which authorized_keys cannot contain`,
     )
-  const options: string = allowed.map(each => spellAllowed([each])).join('\n')
+  const options: string = allowed.map(each => formatAllowed([each])).join('\n')
   return `door=${opensDoor ? 'yes' : 'no'} allow=${quoteWord(options)}; set -- ${quoteWords(calls.flat())}`
 }

@@ -26,7 +26,7 @@ import { expandWords } from '#site/options/typed-words.ts'
 import type { SavedLook } from '#wire/saved-look.ts'
 import { adviseSudo } from './advise-sudo.ts'
 import { type Asking, takeLooks } from './answer.ts'
-import { loadLooks, mentionMoment, spellRefusal } from './from.ts'
+import { formatRefusal, loadLooks, mentionMoment } from './from.ts'
 import { statusHelp } from './help.ts'
 import { renderStatusJson, renderStatusMetrics } from './output/data.ts'
 import { makeAnswer, type StatusResult } from './output/status.ts'
@@ -63,7 +63,7 @@ export async function runStatus(
     const { showHistory } = await import('./history/list.ts')
     return showHistory(values, options, program, Date.now()).then(
       stdout => ({ exitCode: exitCodes.OK, stdout }),
-      error => refuse(spellRefusal(error)),
+      error => refuse(formatRefusal(error)),
     )
   }
   const isRepeated = values.every !== undefined || values.output === 'prometheus'
@@ -121,7 +121,7 @@ async function findLooks(
   now: number,
 ): Promise<SavedLook | string> {
   return (
-    (await loadLooks(values, options, asking, now).catch(spellRefusal)) ??
+    (await loadLooks(values, options, asking, now).catch(formatRefusal)) ??
     withProgress(values.output, progress => takeLooks(options, signal, { ...asking, progress }))
   )
 }

@@ -2,7 +2,7 @@
 
 import { type Probes, readTextFile } from '@lvs/checks/probe'
 import type { Result } from '@lvs/plugin/runner'
-import { advise, quote, spellHint } from '@lvs/plugin/text'
+import { advise, formatHint, quote } from '@lvs/plugin/text'
 import { formatTime } from '#core/time.ts'
 import { findPlannedHosts } from '#look/planned-hosts.ts'
 import { formatSpan } from '#site/options/moment.ts'
@@ -112,7 +112,7 @@ export function describeStranger(
 }
 
 /** @throws any other error */
-export function spellRefusal(error: unknown): string {
+export function formatRefusal(error: unknown): string {
   if (!(error instanceof Refusal)) throw error
-  return [error.message, spellHint(error.hint)].filter(Boolean).join('. ')
+  return [error.message, formatHint(error.hint)].filter(Boolean).join('. ')
 }

@@ -13,7 +13,7 @@ import {
 } from '@lvs/checks/probe'
 import { type HostDiagnostic, hostRules, lintFiles, type Rule } from '@lvs/checks/rules'
 import type { Deadline } from '@lvs/plugin'
-import { quote, quoteWord, spell } from '@lvs/plugin/text'
+import { formatPhrase, quote, quoteWord } from '@lvs/plugin/text'
 import type { Inherited } from './surroundings.ts'
 
 export interface User {
@@ -69,7 +69,7 @@ export async function planLaunch(
   if (refusal !== undefined) {
     const effect: string =
       refusal.rule === 'script-interpreter' ? '. keepalived counts this as a success' : ''
-    return failure('denied', spell(refusal.text) + effect, refusal.hint)
+    return failure('denied', formatPhrase(refusal.text) + effect, refusal.hint)
   }
   if (!mayRun(user.value, path))
     return failure('denied', `the user ${user.value.name} may not run ${quote(path)}`, [

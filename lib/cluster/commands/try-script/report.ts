@@ -2,7 +2,7 @@ import type { Failure } from '@lvs/checks/probe'
 import type { HostDiagnostic } from '@lvs/checks/rules'
 import { exitCodes } from '@lvs/plugin'
 import type { Result } from '@lvs/plugin/runner'
-import { clean, count, joinWords, shorten, spell, spellAction, withVerb } from '@lvs/plugin/text'
+import { clean, count, formatAction, formatPhrase, joinWords, shorten, withVerb } from '@lvs/plugin/text'
 import { type Launch, searchPath } from './launch.ts'
 import type { ScriptRun } from './run.ts'
 import type { CheckingScript } from './scripts.ts'
@@ -16,7 +16,7 @@ function print(exitCode: Result['exitCode'], lines: readonly string[]): Result {
 export function renderRefusal({ text, hint = [] }: Pick<Failure, 'text' | 'hint'>): Result {
   return print(exitCodes.UNKNOWN, [
     `LVS SCRIPT UNKNOWN - ${text}`,
-    ...hint.map(each => `hint: ${spellAction(each)}`),
+    ...hint.map(each => `hint: ${formatAction(each)}`),
   ])
 }
 
@@ -71,8 +71,8 @@ export function renderRun(
     ...section(
       'Known traps:',
       traps.flatMap(({ text, hint = [] }) => [
-        spell(text),
-        ...hint.map(each => `hint: ${spellAction(each)}`),
+        formatPhrase(text),
+        ...hint.map(each => `hint: ${formatAction(each)}`),
       ]),
     ),
     ...section('Different from your shell:', differences),

@@ -2,7 +2,7 @@ import { adviseOnCause, type Counted, countCauses, describeCause, joinClauses } 
 import { elsewhere, joinAbout, look, orderBy, placeholder } from '@lvs/checks/core'
 import { foreignKinds } from '@lvs/checks/parsers'
 import { worst } from '@lvs/plugin'
-import { joinWords, type Phrase, say, spell } from '@lvs/plugin/text'
+import { formatPhrase, joinWords, type Phrase, say } from '@lvs/plugin/text'
 import type { Instance, Upset } from '#wire/answer.ts'
 import type { Facts } from '../facts.ts'
 import { arePartners } from '../filtered-adverts.ts'
@@ -40,7 +40,7 @@ export function judgeFlapping(facts: Facts): Problem[] {
   const joined = flapping.filter(({ host, instances }) => instances?.has(partners.get(host)?.name ?? ''))
   const areAllKnown = facts.directors.every(({ name }) => partners.get(name)?.past !== undefined)
   const senders = areAllKnown ? [...partners.keys()] : []
-  const rest = causes.slice(1).map(each => spell(describe(each, senders, each.host)))
+  const rest = causes.slice(1).map(each => formatPhrase(describe(each, senders, each.host)))
   // With the placeholder, the sentence needs no `on lvs1,` before it.
   const why = say`${describe(main, senders, placeholder('host', main.host))}${joinClauses(['', ...rest])}`
   const { changes, window } = busiest.values

@@ -1,6 +1,6 @@
 /** Reports the standbys that fail a request for a service which the directors serve themselves. */
 
-import { spellLog } from '@lvs/checks/balancers'
+import { formatLogCommand } from '@lvs/checks/balancers'
 import { elsewhere, fix, look, thisHost } from '@lvs/checks/core'
 import { say } from '@lvs/plugin/text'
 import { clusterRules } from '#rules/cluster.ts'
@@ -21,7 +21,7 @@ export function judgeStandbys({ services, findings, findVip, findDirector }: Fac
     const name = nameService(service)
     const isCertificate: boolean =
       problem.rule === 'certificate-expires' || problem.rule === 'certificate-untrusted'
-    const log: string | undefined = program && spellLog({ name: program, unit })
+    const log: string | undefined = program && formatLogCommand({ name: program, unit })
     const action = isCertificate
       ? fix(
           `On ${host}, install a valid certificate with its full chain, and reload ${program ?? 'the service'}`,

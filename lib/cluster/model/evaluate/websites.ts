@@ -1,6 +1,6 @@
 /** Judges the last answer of each website. Websites with the same fault are one problem. */
 
-import { listServing, spellLog } from '@lvs/checks/balancers'
+import { formatLogCommand, listServing } from '@lvs/checks/balancers'
 import {
   type Action,
   describeDays,
@@ -156,7 +156,7 @@ function reportFailure(own: Group, parts: Parts): Problem {
   const pools: string[] = unique(own.flatMap(({ pool }) => pool ?? []))
   const [holder] = parts.findVip(vip).holders
   const program = findProgram(parts.findDirector(holder), service)
-  const log: string | undefined = program && spellLog(program)
+  const log: string | undefined = program && formatLogCommand(program)
   const servers = parts.trees
     .flatMap(tree => (tree.director === holder ? tree.pools : []))
     .flatMap(pool => (pools.includes(pool.name) ? namesOf(listServing(pool)) : []))

@@ -33,7 +33,7 @@ export function describeSpan({ from, until }: Pick<Change, 'from' | 'until'>, no
 /** `lb_kind of 192.0.2.10:80 from DR to NAT (keepalived.conf:31, reloaded at 03:11:40)` */
 export function describeEdit(change: SectionDifference & Pick<Change, 'loaded'>, now: number): string {
   const { name, within, loaded } = change
-  const [before, after] = [change.before, change.after].map(each => spellValue(each, now))
+  const [before, after] = [change.before, change.after].map(each => formatValue(each, now))
   const source: string = describeSource(
     change,
     loaded === undefined ? [] : [`reloaded at ${formatTime(loaded, now)}`],
@@ -57,7 +57,7 @@ export function describeDifference(
   second: string,
   now: number,
 ): string {
-  const [before, after] = [difference.before, difference.after].map(each => spellValue(each, now))
+  const [before, after] = [difference.before, difference.after].map(each => formatValue(each, now))
   const source: string = describeSource(difference)
   if (before === undefined)
     return `${nameSetting(difference, after)} exists on ${second}, but not on ${first}${source}`
@@ -80,7 +80,7 @@ export function publishDifference(difference: SectionDifference & Partial<Change
   }
 }
 
-function spellValue(value: string | undefined, now?: number): string | undefined {
+function formatValue(value: string | undefined, now?: number): string | undefined {
   if (value === undefined) return undefined
   const time: number | undefined = readMarkedTime(value)
   return time === undefined ? shorten(withoutChecksum(value), 150) : formatTime(time, now)

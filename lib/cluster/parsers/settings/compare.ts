@@ -37,10 +37,10 @@ export function compareSettings(
   const counts = ({ isOwn }: Setting): boolean => hosts === undefined || !isOwn
   const left = { before: new Set(before.filter(counts)), after: new Set(after.filter(counts)) }
   const neutral = (text: string, side: Side): string => (hosts ? hideIdentity(text, side, hosts) : text)
-  const equal: Pair[] = takePairs(left, spellWhole)
+  const equal: Pair[] = takePairs(left, formatSetting)
   const similar: Pair[] = [
-    ...takePairs(left, spellHead),
-    ...takePairs(left, (each, side) => neutral(spellHead(each), side)),
+    ...takePairs(left, formatSettingName),
+    ...takePairs(left, (each, side) => neutral(formatSettingName(each), side)),
     ...takePairs(left, ({ name, label }) => label && `${name}\n${label}`),
     ...takePairs(left, ({ name, isItem }) => (isItem ? undefined : name), 'only one'),
   ]
@@ -87,18 +87,18 @@ function takePairs(left: Record<Side, Set<Setting>>, keyOf: KeyOf, demand?: 'onl
   return pairs
 }
 
-function spellHead({ name, value, label = '' }: Setting): string {
+function formatSettingName({ name, value, label = '' }: Setting): string {
   return `${name}\n${value}\n${label}`
 }
 
-function spellWhole(setting: Setting): string {
-  return `${spellHead(setting)}{${setting.block?.map(spellWhole).join() ?? ''}}`
+function formatSetting(setting: Setting): string {
+  return `${formatSettingName(setting)}{${setting.block?.map(formatSetting).join() ?? ''}}`
 }
 
 /** A block that comes back with another content is not the same. */
 function summarize(setting: Setting): string {
   const { name, value, label = '', block } = setting
-  return block ? withChecksum(value || label.replace(`${name} `, ''), spellWhole(setting)) : value
+  return block ? withChecksum(value || label.replace(`${name} `, ''), formatSetting(setting)) : value
 }
 
 function nameBlock({ name, value, label }: Setting): string {

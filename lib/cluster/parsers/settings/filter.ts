@@ -33,7 +33,7 @@ export function listFilterSettings(ruleset: Ruleset, networks: readonly string[]
       if (kept === undefined || isManaged || rule.text === '') return []
       return {
         name: `${name} rule`,
-        value: spellRule(kept, chain),
+        value: formatRule(kept, chain),
         label: labelSnat(rule),
         isItem: true,
         isOrdered: true,
@@ -93,7 +93,7 @@ function withoutBans(rule: Rule, near: readonly Span[], isList: boolean): Rule |
 const freeText: RegExp = /(--(?:hex-)?string) (?:"(?:\\.|[^"\\])*"|\S+)/g
 const comment: RegExp = /-m comment --comment (?:"(?:\\.|[^"\\])*"|\S+) ?/g
 
-function spellRule(rule: Rule, { table }: Chain): string {
+function formatRule(rule: Rule, { table }: Chain): string {
   // These programs only show a handle, which changes with each reload.
   if (/^(?:nft|tc) /.test(table)) {
     const words: string = describeRule(rule)

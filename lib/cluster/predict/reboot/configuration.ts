@@ -1,5 +1,5 @@
 import { elsewhere, fix, look, rulesFiles } from '@lvs/checks/core'
-import { joinWords, quoteWord, spell } from '@lvs/plugin/text'
+import { formatPhrase, joinWords, quoteWord } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern, Problem } from '#model/problem.ts'
 import { findRule } from '#rules/rule-index.ts'
@@ -103,7 +103,7 @@ function judgeRulesMistake(
   { rule, text, values, actions, host }: Problem,
   getsClients: () => boolean,
 ): Judged {
-  const [subject, because] = ['the IPVS table', spell(text)]
+  const [subject, because] = ['the IPVS table', formatPhrase(text)]
   // On Red Hat, a clean shutdown may replace the file with the table.
   const isLost: boolean = values.losesService === true && values.file !== rulesFiles.redHat
   const isUnknown: boolean = rule === 'config-error'
@@ -148,7 +148,7 @@ export function judgeTable(cluster: Cluster, host: string, getsVips: () => boole
       rule: 'not-found-at-boot',
       state: 'WARNING',
       text: `${subject} may be gone`,
-      because: spell(problem.text),
+      because: formatPhrase(problem.text),
       actions: [
         fix(
           rules === rulesFiles.redHat

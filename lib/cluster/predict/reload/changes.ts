@@ -20,13 +20,15 @@ export function listChanges({ plan, mistakes, testFailure }: Pending): Change[] 
 }
 
 export function describeEdit({ effect, within, before, after }: Edit): Change {
-  const blocks = within.map(spell).toReversed()
+  const blocks = within.map(formatEntry).toReversed()
   const [line] = [...after, ...before]
   if (line === undefined) return { effect, subject: blocks.join(' of ') }
   const [keyword, , , block] = line
   if (keyword === '' || block !== undefined) {
     const subject =
-      keyword === '' ? `${spell(line)} in ${blocks.join(' of ')}` : [spell(line), ...blocks].join(' of ')
+      keyword === ''
+        ? `${formatEntry(line)} in ${blocks.join(' of ')}`
+        : [formatEntry(line), ...blocks].join(' of ')
     const isPlain = effect === 'added' || effect === 'removed'
     const detail = before.length === 0 ? 'added' : after.length === 0 ? 'removed' : 'repeated'
     return { effect, subject, detail: isPlain ? undefined : detail }
@@ -40,19 +42,19 @@ export function describeEdit({ effect, within, before, after }: Edit): Change {
 
 /** `weight 1 becomes 0` */
 function describeLines(keyword: string, before: readonly Entry[], after: readonly Entry[]): string {
-  const list = (lines: readonly Entry[]) => joinWords(lines.map(spell), 3)
+  const list = (lines: readonly Entry[]) => joinWords(lines.map(formatEntry), 3)
   if (before.length === 0) return `${list(after)} is new`
   if (after.length === 0) return `${list(before)} is gone`
-  const [old, current] = [before, after].map(lines => joinWords(lines.map(spellValue), 3))
+  const [old, current] = [before, after].map(lines => joinWords(lines.map(formatValue), 3))
   if (current === '' && old !== '') return `${keyword} loses its value`
   if (old === current) return `${keyword} gets another value`
   return old === '' ? `${list(before)} becomes ${list(after)}` : `${keyword} ${old} becomes ${current}`
 }
 
-function spell(entry: Entry): string {
-  return `${entry[0]} ${spellValue(entry)}`.trim()
+function formatEntry(entry: Entry): string {
+  return `${entry[0]} ${formatValue(entry)}`.trim()
 }
 
-function spellValue([, shown, checksum]: Entry): string {
+function formatValue([, shown, checksum]: Entry): string {
   return `${shorten(shown, 100)}${checksum === '' ? '' : ` ${hidden}`}`.trim()
 }

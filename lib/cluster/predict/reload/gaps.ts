@@ -2,7 +2,7 @@
 
 import { fix, orElse } from '@lvs/checks/core'
 import type { Gap } from '@lvs/plugin'
-import { joinWords, spell } from '@lvs/plugin/text'
+import { formatPhrase, joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { hasTrait } from '#rules/rule-index.ts'
@@ -79,7 +79,7 @@ export function judgeScripts({ host, plan, waiting }: Pending, { problems }: Clu
       rule: 'file-has-mistake',
       state: 'WARNING',
       text: 'keepalived cannot run a script',
-      because: spell(text),
+      because: formatPhrase(text),
       actions,
       about: { host },
       values: { rule },

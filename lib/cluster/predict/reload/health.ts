@@ -3,7 +3,7 @@
 import { fix, orderBy } from '@lvs/checks/core'
 import type { DescribedRealServer, Page } from '@lvs/checks/parsers'
 import type { Gap } from '@lvs/plugin'
-import { joinWords, spell } from '@lvs/plugin/text'
+import { formatPhrase, joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import { type KnownChecker, makeEdition } from '#parsers/keepalived/without-secrets.ts'
 import { makeGap } from '../words.ts'
@@ -122,5 +122,5 @@ export function findOwnResult(
       ({ about, values }) =>
         values.failure !== undefined && values.passing === undefined && about.realServers?.join() === address,
     )
-  return found && { kind: 'failed', text: spell(found.text), isFromDirector: true }
+  return found && { kind: 'failed', text: formatPhrase(found.text), isFromDirector: true }
 }

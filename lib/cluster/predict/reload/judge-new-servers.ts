@@ -2,7 +2,7 @@
 
 import { type Action, elsewhere, fix, groupAlike, joinCommands, look, unique } from '@lvs/checks/core'
 import type { Gap } from '@lvs/plugin'
-import { joinWords, spell, withVerb } from '@lvs/plugin/text'
+import { formatPhrase, joinWords, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { isServing } from '#simulation/ipvs/pool.ts'
@@ -82,7 +82,7 @@ function findDelay({ service, member }: NewServer, { host, isActive, health }: L
 function describeProblem({ phrase, text }: SentProblem, name: string): string {
   const whole = phrase ?? text
   const namesHost: boolean = typeof whole === 'object' && whole.parts.some(part => Object(part).of === 'host')
-  const words: string = spell(whole, each =>
+  const words: string = formatPhrase(whole, each =>
     each.of === 'host' ? name : each.of === 'forecast' ? '' : each.text,
   )
   return namesHost ? words : `on ${name}, ${words}`

@@ -43,7 +43,7 @@ function compareGroups(old: Groups, current: Groups, within: readonly Entry[]): 
   return unique([...old.keys(), ...current.keys()]).flatMap(key => {
     const [before = [], after = []] = [old.get(key), current.get(key)]
     const head = after[0] ?? before[0]
-    if (head === undefined || spell(before) === spell(after)) return []
+    if (head === undefined || formatEntries(before) === formatEntries(after)) return []
     const [keyword, name, , block] = head
     const isOnBothSides = before.length > 0 && after.length > 0
     if (block === undefined || !(isOnBothSides || (name === '' && collection.test(keyword))))
@@ -53,7 +53,7 @@ function compareGroups(old: Groups, current: Groups, within: readonly Entry[]): 
   })
 }
 
-function spell(entries: readonly Entry[]): string {
+function formatEntries(entries: readonly Entry[]): string {
   return JSON.stringify(entries.map(([, ...rest]) => rest))
 }
 

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path'
 import { fix, type Hint, look } from '@lvs/checks/core'
-import { spellAction } from '@lvs/plugin/text'
+import { formatAction } from '@lvs/plugin/text'
 import {
   type Document,
   type ErrorCode,
@@ -110,7 +110,7 @@ export function readSiteForChecks(text: string, file: string, home?: string): Si
 }
 
 function formatNote({ message, hint = [] }: Refusal): string {
-  return [message, ...hint.map(spellAction)].join('. ')
+  return [message, ...hint.map(formatAction)].join('. ')
 }
 
 function moveTraffic(site: Site): Site {

@@ -56,10 +56,10 @@ export function callQuestion(
     given.check ??
     chooseMode(dropSwitchedOff(given.options), dropSwitchedOff(general), isUdp, dns !== undefined)
   if (mode === 'dns')
-    return { check, mode, options: { ...spellQuery(dns, own), transport: isUdp ? 'udp' : 'tcp', ...own } }
+    return { check, mode, options: { ...formatQuery(dns, own), transport: isUdp ? 'udp' : 'tcp', ...own } }
   if (mode !== 'udp' || !isUdp) return undefined
   if (hasPayload(own)) return { check, mode, options: own }
-  return udp && { check, mode, options: { ...spellDatagram(udp, own), ...own } }
+  return udp && { check, mode, options: { ...formatDatagram(udp, own), ...own } }
 }
 
 /** A TCP service keeps its plain connection if the site file has options for that. */
@@ -111,7 +111,7 @@ function isValid(question: PublicQuestion): boolean {
 }
 
 /** Each name server answers a question about the root, if only with a refusal. */
-function spellQuery(dns: Extract<PublicQuestion, { kind: 'dns' }> | undefined, own: Options): Options {
+function formatQuery(dns: Extract<PublicQuestion, { kind: 'dns' }> | undefined, own: Options): Options {
   if (own.query !== undefined) return {}
   const asked: Options = { query: dns?.name ?? '.', type: dns?.type ?? 'SOA' }
   if ((own.answer ?? own.rcode ?? own['any-answer'] ?? own['expect-nxdomain']) !== undefined) return asked
@@ -119,7 +119,7 @@ function spellQuery(dns: Extract<PublicQuestion, { kind: 'dns' }> | undefined, o
   return dns === undefined ? { ...asked, 'any-answer': true } : { ...asked, rcode: ['NOERROR'] }
 }
 
-function spellDatagram({ payload, reply }: Extract<PublicQuestion, { kind: 'udp' }>, own: Options): Options {
+function formatDatagram({ payload, reply }: Extract<PublicQuestion, { kind: 'udp' }>, own: Options): Options {
   const sent: Options = { 'send-hex': payload }
   if ((own.expect ?? own['expect-hex'] ?? own.size ?? own['no-reply-needed']) !== undefined) return sent
   if (reply === undefined) return { ...sent, 'no-reply-needed': true }

@@ -1,7 +1,7 @@
 /** Results that must not change the state. A monitoring host that sees nothing reports that once, through the service Clients. */
 import { type Action, look } from '@lvs/checks/core'
 import { state } from '@lvs/plugin'
-import { spell } from '@lvs/plugin/text'
+import { formatPhrase } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Finding } from '#rules/findings.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
@@ -29,7 +29,7 @@ export function holdAlarm(previous: Previous, { brief = [] }: Cluster, status: s
   const [last] = previous.states
   const harm = brief.find(({ place }) => place === 'service')
   if (harm === undefined || !previous.isHard || (last !== 'WARNING' && last !== 'CRITICAL')) return undefined
-  const text: string = `${beginSentence(spell(harm.text))}, so the alarm stays`
+  const text: string = `${beginSentence(formatPhrase(harm.text))}, so the alarm stays`
   const actions: Action[] = [look('Look next on the monitoring host', status)]
   return { ...state(last, makeRobust(text), { actions }), memory: repeatMemory(previous) }
 }
@@ -40,7 +40,7 @@ export function judgeOverload(
   { previous, about, alarm, handover }: ClusterOptions,
 ): Finding {
   if (previous === undefined) return finding
-  const reason: string = spell(finding.text)
+  const reason: string = formatPhrase(finding.text)
   if (alarm !== undefined) return state(previous.states[alarm - 1] ?? 'OK', `No news: ${reason}`)
   const held: Finding =
     about === 'clients' ? { ...finding, memory: repeatMemory(previous) } : holdState(previous, reason)

@@ -1,6 +1,6 @@
 import { type Action, look, type NonEmpty, unique } from '@lvs/checks/core'
 import { type State, state } from '@lvs/plugin'
-import { count, isContinuation, spell, upperFirst } from '@lvs/plugin/text'
+import { count, formatPhrase, isContinuation, upperFirst } from '@lvs/plugin/text'
 import type { Harm } from '#model/fault.ts'
 import type { Finding } from '#rules/findings.ts'
 import { nameCluster, writeCommandLine } from '#site/options/command-line.ts'
@@ -92,7 +92,7 @@ function writeNotices(
 ): (Notice | undefined)[] {
   const writeAbout = (alarms: LevelsByCause, begin?: (who: string) => string): Omit<Notice, 'state'> => {
     const { text, explanation } = reportAlarms(alarms, new Map(), { ...writer, isMail: true }, begin)
-    return { text: spell(text), lines: explanation }
+    return { text: formatPhrase(text), lines: explanation }
   }
   const recover = (begin: (who: string) => string): Notice => ({
     state: 'OK',

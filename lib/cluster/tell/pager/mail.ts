@@ -1,5 +1,5 @@
 import type { Action } from '@lvs/checks/core'
-import { isContinuation, numberCommands, spellAction } from '@lvs/plugin/text'
+import { formatAction, isContinuation, numberCommands } from '@lvs/plugin/text'
 import { fitLines, type Line, listTexts, makeLines } from '../words/budget.ts'
 import { beginSentence } from '../words/first-line.ts'
 import { listStepLines, type NextStep } from '../words/steps.ts'
@@ -46,7 +46,7 @@ export function writeStepLines(steps: readonly NextStep[], status: string): Line
  * @param status the command that shows all actions in a terminal
  */
 export function writeStep({ command, ...action }: Action, status: string): string {
-  const words: string = spellAction(action)
+  const words: string = formatAction(action)
   const step: string | undefined = joinRobustly(command === undefined ? words : `${words}: `, command)
   if (step !== undefined) return step
   return action.isLasting ? makeRobust(words) : `To see what to do, ${pointTo(status)}`

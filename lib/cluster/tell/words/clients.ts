@@ -1,7 +1,7 @@
 import { groupAlike, joinAbout, type NonEmpty, orderBy, shortenKey, unique } from '@lvs/checks/core'
 import type { Trait } from '@lvs/checks/rules'
 import { type State, severity } from '@lvs/plugin'
-import { count, joinWords, plural, spell, withVerb } from '@lvs/plugin/text'
+import { count, formatPhrase, joinWords, plural, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Harm, Target } from '#model/fault.ts'
 import { nameService } from '#model/names.ts'
@@ -117,7 +117,7 @@ export function isMeasured({ rule, place }: Problem): boolean {
 
 function describeEffect({ problem, isSeen, part }: Harm): string {
   const { rule, clients, values, state } = problem
-  if (isMeasured(problem)) return spell(problem.text)
+  if (isMeasured(problem)) return formatPhrase(problem.text)
   if (rule === 'commits-hang') return clients === 'slow' ? 'Writes may hang at' : 'Writes hang at'
   if (rule === 'several-leaders') return 'Clients write to several leaders at'
   if (rule === 'no-back-end' && part !== undefined)
@@ -193,7 +193,7 @@ export function claimsOwnRequests(cluster: Cluster): boolean {
 /** For the harm that does not notify yet. */
 export function describeBrief({ brief = [] }: Cluster): string | undefined {
   const [first] = brief.toSorted(orderBy(each => each.place !== 'service'))
-  return first && `${beginSentence(spell(first.text))}, but that only notifies if it lasts`
+  return first && `${beginSentence(formatPhrase(first.text))}, but that only notifies if it lasts`
 }
 
 /** The evidence for describeServed(). */

@@ -3,7 +3,7 @@
 import { describeAge, groupAlike, unique } from '@lvs/checks/core'
 import type { Gap } from '@lvs/plugin'
 import { gapLimit } from '@lvs/plugin/runner'
-import { count, joinWords, mentionGaps, plural, spellHint } from '@lvs/plugin/text'
+import { count, formatHint, joinWords, mentionGaps, plural } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { listReplicaGaps } from '#model/evaluate/replicas.ts'
@@ -34,7 +34,7 @@ export function mentionUnchecked(cluster: Cluster, more: readonly Gap[] = []): s
 }
 
 export function describeGap({ subject, reason, actions }: Gap): string {
-  return [`not checked: ${subject}: ${reason}`, spellHint(actions)].filter(Boolean).join('. ')
+  return [`not checked: ${subject}: ${reason}`, formatHint(actions)].filter(Boolean).join('. ')
 }
 
 /** What a run has not checked, each a sentence. */
@@ -55,7 +55,7 @@ export function describeUnchecked(cluster: Cluster): string[] {
 
 /** One missing permission often causes several gaps. */
 function dropRepeatedActions(gaps: readonly Gap[]): Gap[] {
-  const hints = gaps.map(({ actions }) => spellHint(actions))
+  const hints = gaps.map(({ actions }) => formatHint(actions))
   return gaps.map((gap, at) => (hints.indexOf(hints[at]) < at ? { ...gap, actions: [] } : gap))
 }
 

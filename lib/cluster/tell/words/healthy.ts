@@ -1,6 +1,6 @@
 import { isUsable } from '@lvs/checks/balancers'
 import { unique } from '@lvs/checks/core'
-import { count, joinWords, plural, spell, withVerb } from '@lvs/plugin/text'
+import { count, formatPhrase, joinWords, plural, withVerb } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Service } from '#model/parts.ts'
@@ -99,7 +99,7 @@ export function describeShares({ directors, services, planned, index }: Cluster)
     .filter(({ rule, about }) => rule !== 'real-servers-full' || !about?.services?.every(isDecided))
     .filter(({ about }) => !about?.realServers?.every(address => planned.includes(index.nameOf(address))))
     .map(({ text, phrase = text }) =>
-      spell(phrase, ({ text, address = '' }) =>
+      formatPhrase(phrase, ({ text, address = '' }) =>
         index.nameOf(address) === address ? text : `${index.nameOf(address)} at ${text}`,
       ),
     )

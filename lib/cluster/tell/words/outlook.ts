@@ -2,7 +2,7 @@
 
 import { type Action, elsewhere, look } from '@lvs/checks/core'
 import type { Gap } from '@lvs/plugin'
-import { count, spellHint } from '@lvs/plugin/text'
+import { count, formatHint } from '@lvs/plugin/text'
 import type { RestingOutlook } from '#diagnose/at-rest.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Weakness } from '#predict/outlook/outlook.ts'
@@ -23,13 +23,13 @@ export function describeOutlook(
   const more = rest > 0 ? `${count(rest, 'more weakness', 'more weaknesses')} and ` : ''
   const describe = (weakness: Weakness): string => {
     const urgent: Action[] = adviseWeakness(weakness, command).filter(({ isLasting }) => !isLasting)
-    return `not safe: ${describeWeakness(weakness)}. ${spellHint(urgent)}`
+    return `not safe: ${describeWeakness(weakness)}. ${formatHint(urgent)}`
   }
   const isNews = ({ actions }: Gap): boolean => {
     // Without an action, the reason is a fault or planned work, which the reader has just seen.
     if (actions.length === 0) return faults.length === 0
     const isListed: boolean =
-      gaps.some(each => spellHint(each.actions) === spellHint(actions)) ||
+      gaps.some(each => formatHint(each.actions) === formatHint(actions)) ||
       directors.some(({ filterGrant }) => filterGrant && filterGrant === actions[0]?.command)
     return !isListed && !faults.some(({ hurtsUsers }) => hurtsUsers)
   }

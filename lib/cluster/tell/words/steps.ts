@@ -1,5 +1,5 @@
 import { fitToDirectors, showSnat } from '@lvs/checks/advice'
-import { spellLog } from '@lvs/checks/balancers'
+import { formatLogCommand } from '@lvs/checks/balancers'
 import {
   type About,
   type Action,
@@ -13,7 +13,7 @@ import {
   shortenKey,
   unique,
 } from '@lvs/checks/core'
-import { joinWords, quoteWord, spellHint, upperFirst } from '@lvs/plugin/text'
+import { formatHint, joinWords, quoteWord, upperFirst } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import type { CutOff } from '#diagnose/details.ts'
 import type { Cluster } from '#model/cluster.ts'
@@ -101,7 +101,7 @@ function fitRollout(hint: Hint, { vips }: About, { faults, directors, isOneHost 
   const isAlone: boolean = !isOneHost && directors.filter(({ keepalived }) => keepalived.or(true)).length < 2
   if (isSplit || isAlone) return [first, ...others]
   if (first.command !== undefined) return hint
-  return [{ ...first, text: spellHint([first, second]) ?? '', isRollout: true }, ...others]
+  return [{ ...first, text: formatHint([first, second]) ?? '', isRollout: true }, ...others]
 }
 
 /** keepalived reads its file and tests its scripts only at a start or a reload. */
@@ -309,7 +309,7 @@ function listPlacesToLook(failing: readonly Problem[], cluster: Cluster, first =
   const own = cluster
     .findDirector(directors[0])
     ?.programs.find(each => service && each.services.includes(service.key))
-  const log: string | undefined = own && spellLog(own)
+  const log: string | undefined = own && formatLogCommand(own)
   const program: PlaceToLook[] =
     log !== undefined
       ? [[on(serving), log, `Read the log of ${own?.name}`]]

@@ -21,35 +21,39 @@ const address: string = '127.0.92.1'
 const browser: string =
   'Mozilla/5.0 (Linux; Android 10; K) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/124.0'
 
-function spellRequest(path: string, ...headers: readonly string[]): string {
+function formatRequest(path: string, ...headers: readonly string[]): string {
   return [`GET ${path} HTTP/1.0`, 'Host: my-shop.example', ...headers, '', ''].join('\r\n')
 }
 
-const spellLogin = (user: string): string => `Authorization: Basic ${btoa(`${user}:x`)}`
+const formatLogin = (user: string): string => `Authorization: Basic ${btoa(`${user}:x`)}`
 
 const ordinary: readonly string[] = [
   ...['/', '/error', '/retry', '/dead', '/own', '/fallback', '/css?family=A|B,C'].map(path =>
-    spellRequest(path, `User-Agent: ${browser}`),
+    formatRequest(path, `User-Agent: ${browser}`),
   ),
-  spellRequest('/retry', 'User-Agent: curl/8', 'X-Forwarded-For: 192.0.2.1, 192.0.2.2', spellLogin('ann')),
-  spellRequest('/a', 'User-Agent: check_http/2 (a)', 'Referer: https://a.example/?b', 'Cookie: a=1; b=2'),
+  formatRequest('/retry', 'User-Agent: curl/8', 'X-Forwarded-For: 192.0.2.1, 192.0.2.2', formatLogin('ann')),
+  formatRequest('/a', 'User-Agent: check_http/2 (a)', 'Referer: https://a.example/?b', 'Cookie: a=1; b=2'),
 ]
 
 /** Puts a text into each place that a client chooses. */
-function spellAwkward(text: string): string[] {
+function formatAwkward(text: string): string[] {
   const line: string = text.replaceAll('\n', ' ')
   const headers: string[] = ['User-Agent', 'Referer', 'X-Forwarded-For', 'Backend'].map(
     name => `${name}: ${line}`,
   )
   return [
-    spellRequest(`/retry${encodeURI(text)}`, ...headers, spellLogin(text), `Content-Length: ${text.length}`) +
-      text,
+    formatRequest(
+      `/retry${encodeURI(text)}`,
+      ...headers,
+      formatLogin(text),
+      `Content-Length: ${text.length}`,
+    ) + text,
     `GET / HTTP/1.0\r\nHost: ${line}\r\n\r\n`,
     `GET / HTTP/1.0${line}\r\n\r\n`,
   ]
 }
 
-function spellConfig(formats: readonly LogFormat[], folder: string): string {
+function formatConfig(formats: readonly LogFormat[], folder: string): string {
   const names: string[] = [...new Set(formats.flatMap(({ text }) => text.match(/(?<=\$)\w+/g) ?? []))]
   const json: string = JSON.stringify(Object.fromEntries(names.map(name => [name, `$${name}`])))
   const logs: string[] = [...formats, { escaping: 'json', text: json }].map(
@@ -82,7 +86,7 @@ function spellConfig(formats: readonly LogFormat[], folder: string): string {
 
 export async function record(formats: readonly LogFormat[]): Promise<Recorded[]> {
   using folder = makeFolder()
-  const file: string = folder.write('nginx.conf', spellConfig(formats, folder.path))
+  const file: string = folder.write('nginx.conf', formatConfig(formats, folder.path))
   using _nginx = spawn(findProgram('nginx') ?? 'nginx', ['-c', file], { stdio: 'inherit' })
   await until('nginx starts', () => existsSync(`${folder.path}/pid`) || undefined)
   const lengths: number[] = []
@@ -106,6 +110,6 @@ export async function record(formats: readonly LogFormat[]): Promise<Recorded[]>
     entry.replace(/\b0\.0\d\d/g, '77.000').replace(/\b20\d\d\b/g, '1999'),
   )
   for (const text of ['|500|9|', ' 500 9 ', '" 500 9 "\\', '\t\xff : a:1, b:2', ...forgeries])
-    for (const request of spellAwkward(text)) await send(request)
+    for (const request of formatAwkward(text)) await send(request)
   return all
 }

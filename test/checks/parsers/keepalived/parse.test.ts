@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import type { Keywords, RootKeywords } from '../../../../lib/checks/parsers/keepalived/keyword.ts'
 import { parse } from '../../../../lib/checks/parsers/keepalived/parse.ts'
 import type { Statement } from '../../../../lib/checks/parsers/keepalived/tree.ts'
-import { spellHint } from '../../../../lib/plugin/result/action.ts'
+import { formatHint } from '../../../../lib/plugin/result/action.ts'
 import { sourcesOf } from '../../../support/config-sources.ts'
 
 // With these small tables, the tests do not depend on the real keywords.
@@ -161,7 +161,7 @@ describe('a missing brace', () => {
   })
   test('lists the swallowed lines with their places', () => {
     const [found] = read(lose(3)).diagnostics
-    expect(spellHint(found?.hint)).toBe('Add } before line 3')
+    expect(formatHint(found?.hint)).toBe('Add } before line 3')
     expect(found?.related?.map(({ mark, text }) => [mark.line, text])).toEqual(
       expect.arrayContaining([
         [3, expect.stringContaining('vrrp_instance VI_1')],
@@ -215,7 +215,7 @@ describe('other mistakes', () => {
   ])('%j in a virtual server: a hint with %j', (text, named) => {
     const [found, ...others] = read(`virtual_server 192.0.2.10 80 {\n${text}\n}`).diagnostics
     expect(others).toEqual([])
-    for (const each of named) expect(spellHint(found?.hint)).toContain(each)
+    for (const each of named) expect(formatHint(found?.hint)).toContain(each)
   })
   test('skips a refused block and reads the next one', () => {
     const text = good.replace('192.0.2.21 80', '192.0.2.21')
@@ -232,7 +232,7 @@ describe('other mistakes', () => {
     expect(rulesOf(text)).toEqual([])
     expect(rulesOf(text, '2.3.0')).toEqual([])
     expect(rulesOf(text, '2.2.7')).toHaveLength(1)
-    expect(spellHint(read(text, '2.2.7').diagnostics[0]?.hint)).toContain('keepalived 2.3.0')
+    expect(formatHint(read(text, '2.2.7').diagnostics[0]?.hint)).toContain('keepalived 2.3.0')
   })
 })
 

@@ -4,7 +4,7 @@ import type { Diagnostic } from '../../../../lib/checks/parsers/keepalived/diagn
 import { readFiles } from '../../../../lib/checks/parsers/keepalived/read-config.ts'
 import { parserRules } from '../../../../lib/checks/parsers/keepalived/rules.ts'
 import type { SourceFile, Sources } from '../../../../lib/checks/parsers/keepalived/sources.ts'
-import { spellHint } from '../../../../lib/plugin/result/action.ts'
+import { formatHint } from '../../../../lib/plugin/result/action.ts'
 import { sourceFile, sourcesOf } from '../../../support/config-sources.ts'
 import { globalCases } from '../../../support/global-cases.ts'
 import { hmacCases, key, withHmac } from '../../../support/hmac-cases.ts'
@@ -121,7 +121,7 @@ function* scenarios(): Generator<readonly [title: string, sources: Sources, vers
 
 /** Rule, text and hint. Other tests check the place. */
 function describeDiagnostic({ rule, text, hint }: Diagnostic): string {
-  return [`  ${rule}`, `    ${text}`, ...(hint === undefined ? [] : [`    hint: ${spellHint(hint)}`])].join(
+  return [`  ${rule}`, `    ${text}`, ...(hint === undefined ? [] : [`    hint: ${formatHint(hint)}`])].join(
     '\n',
   )
 }

@@ -3,8 +3,8 @@ import { fileURLToPath } from 'node:url'
 import type { LogLine } from '../../../../lib/checks/parsers/log/event.ts'
 import { parseText } from '../../../../lib/checks/parsers/log/parse-text.ts'
 import { findTroubles as find } from '../../../../lib/checks/parsers/log/troubles.ts'
-import { spellHint } from '../../../../lib/plugin/result/action.ts'
-import { spell } from '../../../../lib/plugin/result/phrase.ts'
+import { formatHint } from '../../../../lib/plugin/result/action.ts'
+import { formatPhrase } from '../../../../lib/plugin/result/phrase.ts'
 
 export const clock = { now: Date.parse('2026-11-30T00:00:00Z'), offsets: [0] }
 
@@ -16,7 +16,7 @@ export function linesOf(scenario: string, director = 'd1'): readonly LogLine[] {
 
 /** The troubles as the check prints them. */
 export function findTroubles(...given: Parameters<typeof find>) {
-  return find(...given).map(each => ({ ...each, text: spell(each.text), hint: spellHint(each.hint) }))
+  return find(...given).map(each => ({ ...each, text: formatPhrase(each.text), hint: formatHint(each.hint) }))
 }
 
 /** A log line with this text. */

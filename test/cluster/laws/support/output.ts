@@ -2,7 +2,7 @@ import type { Action } from '../../../../lib/checks/core/action.ts'
 import type { About } from '../../../../lib/checks/core/finding.ts'
 import type { Finding } from '../../../../lib/cluster/rules/findings.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/look.ts'
-import { spell } from '../../../../lib/plugin/result/phrase.ts'
+import { formatPhrase } from '../../../../lib/plugin/result/phrase.ts'
 import type { State } from '../../../../lib/plugin/result/state.ts'
 import { Views } from '../../agreement/views.ts'
 
@@ -52,7 +52,7 @@ export class Output {
 /** Returns all words of a mail. */
 export function readMail({ text, explanation = [], actions = [], children }: Finding): string {
   const steps: string[] = actions.map(each => `${each.text} ${each.command ?? ''}`)
-  return [spell(text), ...explanation, ...steps, ...children.map(readMail)].join('\n')
+  return [formatPhrase(text), ...explanation, ...steps, ...children.map(readMail)].join('\n')
 }
 
 export function isAlarm({ state }: { readonly state: State }): boolean {

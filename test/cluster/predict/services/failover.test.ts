@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Cluster } from '../../../../lib/cluster/model/cluster.ts'
 import { judgeServices } from '../../../../lib/cluster/predict/services/judge.ts'
 import { moveServices } from '../../../../lib/cluster/simulation/ipvs/move.ts'
-import { instance, key, makePair, spell, virtualServer, web1, web2, web3, withSync } from './pair.ts'
+import { format, instance, key, makePair, virtualServer, web1, web2, web3, withSync } from './pair.ts'
 
 interface Failover {
   readonly isPlanned?: boolean
@@ -24,7 +24,7 @@ function failOver(cluster: Cluster, { isPlanned = false, only, leaders, after = 
     obstacles: [],
   }))
   const services = moveServices(situation, { after: situation, vips }, leaders)
-  return { services, first: services[0], concerns: spell(judgeServices(cluster, services, { isPlanned })) }
+  return { services, first: services[0], concerns: format(judgeServices(cluster, services, { isPlanned })) }
 }
 
 const plain = virtualServer()

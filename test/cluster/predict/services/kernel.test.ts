@@ -10,7 +10,7 @@ import {
   script,
   virtualServer as writeServer,
 } from '../../commands/what-if/support.ts'
-import { findHost, makePair, type Side, spell, virtualServer, web1, web2, web3 } from './pair.ts'
+import { findHost, format, makePair, type Side, virtualServer, web1, web2, web3 } from './pair.ts'
 
 const each = (lines: string) => ({ [web1]: lines, [web2]: lines, [web3]: lines })
 const inhibited = each('inhibit_on_failure')
@@ -64,7 +64,7 @@ test.each<[string, string, Side, RegExp | undefined]>([
   ['UDP whose entries expire', udp(), expires(1), undefined],
 ])('a real server dies: %s', (_, config, active, expected) => {
   const cluster = makePair(config, active)
-  expect(spell(predictServerFailure(cluster, findHost(cluster, 'web1')).concerns)).toEqual(
+  expect(format(predictServerFailure(cluster, findHost(cluster, 'web1')).concerns)).toEqual(
     expected ? [expect.stringMatching(expected)] : [],
   )
 })
@@ -117,7 +117,7 @@ describe('two instances have their VIPs in one subnet, and the first leaves', ()
   }
 
   test('the kernel removes the second', () => {
-    expect(spell(fail({}).concerns)).toEqual([
+    expect(format(fail({}).concerns)).toEqual([
       expect.stringMatching(
         /^CRITICAL vip-would-vanish: no director has 198.51.100.11.*first one, 198.51.100.10/,
       ),

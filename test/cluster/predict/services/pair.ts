@@ -140,6 +140,6 @@ export function findHost({ realServers }: Cluster, name: string) {
 }
 
 /** Each concern in one line. */
-export function spell(concerns: readonly Concern[]): string[] {
+export function format(concerns: readonly Concern[]): string[] {
   return concerns.map(({ state, rule, text, because }) => `${state} ${rule}: ${text}, because ${because}`)
 }

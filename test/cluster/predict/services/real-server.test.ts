@@ -3,7 +3,7 @@ import type { Cluster } from '../../../../lib/cluster/model/cluster.ts'
 import { stateOf } from '../../../../lib/cluster/predict/prediction.ts'
 import { predictServerFailure, predictServerStop } from '../../../../lib/cluster/predict/services/server.ts'
 import type { Report } from '../../../../lib/cluster/wire/answer.ts'
-import { findHost, makePair, type Side, spell, virtualServer, web1, web2, web3 } from './pair.ts'
+import { findHost, format, makePair, type Side, virtualServer, web1, web2, web3 } from './pair.ts'
 
 const plain = virtualServer()
 const each = (lines: string) => ({ [web1]: lines, [web2]: lines, [web3]: lines })
@@ -100,7 +100,7 @@ describe('a real server dies', () => {
     ],
     ['no table', plain, { also: { table: undefined } }, /^UNKNOWN table-unknown/],
   ])('%s', (_, config, active, expected) => {
-    expect(spell(fail(makePair(config, active)).concerns)).toEqual(
+    expect(format(fail(makePair(config, active)).concerns)).toEqual(
       expected ? [expect.stringMatching(expected)] : [],
     )
   })

@@ -1,7 +1,7 @@
 /** Follows the steps that `what-if --stop` prints, as a user would. */
 
 import type { Step } from '../../../../lib/cluster/predict/prediction.ts'
-import { spellAction } from '../../../../lib/plugin/result/action.ts'
+import { formatAction } from '../../../../lib/plugin/result/action.ts'
 import { until } from '../../../support/until.ts'
 import { findHosts, type Names } from '../../runner/follow.ts'
 import type { Stop } from '../../runner/recordings.ts'
@@ -27,7 +27,7 @@ async function followSteps(cluster: Cluster, clients: Clients, host: string): Pr
   for (const step of (await askAboutStop(cluster, host)).steps ?? []) {
     const { text, command } = step.action
     if (text.startsWith('Schedule a downtime')) continue
-    const line: string = spellAction(step.action)
+    const line: string = formatAction(step.action)
     const hosts: readonly string[] = findHosts(text, names) ?? [host]
     const byHand: ByHand | undefined = cluster.shape.byHand?.find(each => each.step.test(text))
     if (text.startsWith('Wait until')) await untilSilent(cluster, hosts, command)

@@ -2,7 +2,7 @@ import { copyFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 'n
 import { resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
-import { spellAllowed } from '../../../../lib/cluster/commands/ssh/script.ts'
+import { formatAllowed } from '../../../../lib/cluster/commands/ssh/script.ts'
 import { listTargets } from '../../../../lib/cluster/commands/ssh/setup.ts'
 import { setupUser } from '../../../../lib/cluster/site/file/ssh-login.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/look.ts'
@@ -57,7 +57,7 @@ async function restrictAgent(host: BootedHost, design: Design): Promise<void> {
   await host.shell(
     `install -D -m 600 ${keys} ~root/.ssh/authorized_keys; lvs-checks door --open --user ${setupUser}`,
   )
-  const command: string = `/usr/bin/lvs-checks ssh-command${spellAllowed(target?.allowed ?? [])}`
+  const command: string = `/usr/bin/lvs-checks ssh-command${formatAllowed(target?.allowed ?? [])}`
   writeFileSync(host.path(keys), `restrict,command="${command}" ${readFileSync(host.path(keys), 'utf8')}`)
 }
 

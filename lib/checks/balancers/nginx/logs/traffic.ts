@@ -32,16 +32,16 @@ function keyOfWebsite(website: Pick<Website, 'names' | 'routes'>): string {
 }
 
 function matchSites(entrances: readonly Entrance[]): (site: Site) => boolean {
-  const spell = ({ address, ports }: Site['listens'][number]): string => `${address} ${ports}`
-  const reached = new Set<string>(entrances.map(spell))
-  return ({ listens }) => listens.some(each => reached.has(spell(each)))
+  const format = ({ address, ports }: Site['listens'][number]): string => `${address} ${ports}`
+  const reached = new Set<string>(entrances.map(format))
+  return ({ listens }) => listens.some(each => reached.has(format(each)))
 }
 
-function spellUpstream({ address }: ListedServer): string {
+function formatUpstream({ address }: ListedServer): string {
   return address.startsWith('/') ? `unix:${address}` : address
 }
 
-function listPoolNamesInLog(pools: readonly ConfiguredPool[], spell = spellUpstream): PoolNames {
+function listPoolNamesInLog(pools: readonly ConfiguredPool[], spell = formatUpstream): PoolNames {
   return new Map(pools.map(({ name, servers }) => [name, new Set([name, ...servers.map(spell)])]))
 }
 
@@ -66,11 +66,11 @@ export async function addTraffic(
 ): Promise<Pick<Watched, 'pools' | 'traffic' | 'findTraffic'>> {
   const { sites = [] }: NginxConfig = config
   const own = new Set<Site>(sites.filter(matchSites(entrances)))
-  const spell = (server: ListedServer): string => spellUpstream({ ...server, address: inLog(server) })
+  const format = (server: ListedServer): string => formatUpstream({ ...server, address: inLog(server) })
   const servers = new Map<string | undefined, ReadonlyMap<string, string>>(
     pools.map(pool => [
       pool.name,
-      new Map(pool.servers.map(each => [spell(each), keyOfServer(pool.name, each.name)])),
+      new Map(pool.servers.map(each => [format(each), keyOfServer(pool.name, each.name)])),
     ]),
   )
   const siteKeys = new Map<Site, string>(sites.map(each => [each, keyOfWebsite(each.website)]))
@@ -83,7 +83,7 @@ export async function addTraffic(
     logs,
     worker: proxy.worker,
     noteSource,
-    poolNames: listPoolNamesInLog([...config.pools, ...pools], spell),
+    poolNames: listPoolNamesInLog([...config.pools, ...pools], format),
     readErrors: async () => errors,
     listKeys(ways, { upstream = '' }) {
       if (!ways.some(({ site }) => own.has(site))) return []

@@ -1,5 +1,5 @@
 import { severity } from '@lvs/plugin'
-import { addPlace, blameLookalike, count, spell } from '@lvs/plugin/text'
+import { addPlace, blameLookalike, count, formatPhrase } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import { sumOf } from '#core/lists.ts'
 import { conceal } from '#parsers/keepalived/file/conceal.ts'
@@ -65,6 +65,6 @@ function toRemark(diagnostic: ConfigDiagnostic, lines: Lines): Remark {
     }),
     ...(more > 0 ? [`… and ${count(more, 'more place')}`] : []),
   ]
-  const pasted: string | undefined = ofMissingFile.test(rule) ? blameLookalike(spell(text)) : undefined
+  const pasted: string | undefined = ofMissingFile.test(rule) ? blameLookalike(formatPhrase(text)) : undefined
   return { rule, text, mark, hint: pasted ? [fix(`Its name ${pasted}`)] : hint, about, values, details }
 }

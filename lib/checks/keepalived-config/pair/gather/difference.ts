@@ -1,4 +1,4 @@
-import { type Phrase, say, spell } from '@lvs/plugin/text'
+import { formatPhrase, type Phrase, say } from '@lvs/plugin/text'
 import { elsewhere, fix } from '#core/action.ts'
 import type { Mark } from '#core/mark.ts'
 import type { Values } from '#core/values.ts'
@@ -42,9 +42,9 @@ export function difference(
     rule,
     text,
     fixes: [fixes].flat(),
-    hint: [fixes].flat().map(each => elsewhere(fix(spell(each)))),
+    hint: [fixes].flat().map(each => elsewhere(fix(formatPhrase(each)))),
     mark: own ?? peer,
-    related: own && peer && [{ mark: peer, text: spell(directors.peer) }],
+    related: own && peer && [{ mark: peer, text: formatPhrase(directors.peer) }],
     values,
   }
 }

@@ -1,4 +1,4 @@
-import { count, type Phrase, plural, quoteWord, say, spell } from '@lvs/plugin/text'
+import { count, formatPhrase, type Phrase, plural, quoteWord, say } from '@lvs/plugin/text'
 import { setSysctls } from '#advice/lasting.ts'
 import { describeCause, joinClauses } from '#advice/role-changes.ts'
 import { daemon, elsewhere, fix, look } from '#core/action.ts'
@@ -46,7 +46,7 @@ export function judgeFlappingServers(view: DirectorView): Finding[] {
       ],
       details: often
         .slice(0, shownServers)
-        .map(each => `${spell(describe(each))}${describeChecks(each, false)}`),
+        .map(each => `${formatPhrase(describe(each))}${describeChecks(each, false)}`),
       children: isHanging ? [reportHanging(first)] : [],
     }),
   ]

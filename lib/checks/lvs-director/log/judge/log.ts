@@ -1,5 +1,5 @@
 import { judgeMetric, type Metric, state, worst } from '@lvs/plugin'
-import { count, say, spell } from '@lvs/plugin/text'
+import { count, formatPhrase, say } from '@lvs/plugin/text'
 import { daemon, fix, look } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'
 import { joinAbout, joinAlike, type ProblemFacts } from '#core/finding.ts'
@@ -147,7 +147,9 @@ function judgeTroubles(
   if (verdict === 'OK') {
     const noun = (log.lasting ?? []).length > 0 ? 'other error' : 'error'
     const text = `${count(metric?.value ?? 0, noun)} in ${log.from} within ${describeCovered(view, log)}`
-    return [state('OK', text, { details: [...details, ...listErrors(log).map(({ text }) => spell(text))] })]
+    return [
+      state('OK', text, { details: [...details, ...listErrors(log).map(({ text }) => formatPhrase(text))] }),
+    ]
   }
   return listErrors(log)
     .filter(trouble => !isReported(trouble))

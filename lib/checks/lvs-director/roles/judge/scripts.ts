@@ -1,5 +1,5 @@
 import { state } from '@lvs/plugin'
-import { joinWords, say, spell, withVerb } from '@lvs/plugin/text'
+import { formatPhrase, joinWords, say, withVerb } from '@lvs/plugin/text'
 import { describeLeaderHint } from '#advice/database.ts'
 import { commandToStart } from '#advice/lasting.ts'
 import { fix, type Hint, look, runCommand } from '#core/action.ts'
@@ -88,7 +88,7 @@ function judgeFailed(
   const stopped = view.facts.stopped?.find(({ script }) => names.includes(script))
   const text = say`${effect}${stopped === undefined ? '' : `${stopped.program} is not running, so `}${why}`
   const details = scripts.map(
-    each => `${spell(each.text)}, for ${describeAge((now - (each.since ?? now)) / 1000)}`,
+    each => `${formatPhrase(each.text)}, for ${describeAge((now - (each.since ?? now)) / 1000)}`,
   )
   const about = { ...aboutInstances(users), trackers: names }
   const logged = only?.logged?.join(', ')

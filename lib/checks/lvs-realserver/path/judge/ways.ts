@@ -1,4 +1,4 @@
-import { count, type Phrase, quoteWord, say, spell } from '@lvs/plugin/text'
+import { count, formatPhrase, type Phrase, quoteWord, say } from '@lvs/plugin/text'
 import { cuttingRoute, ipFor, looseRpFilter, neighbourRemoval } from '#advice/kernel.ts'
 import { keepNetwork, setSysctls } from '#advice/lasting.ts'
 import { type Action, cutting, elsewhere, fix, look, runCommand } from '#core/action.ts'
@@ -40,7 +40,7 @@ export function judgeWays(ways: readonly Way[]): Finding[] {
       case: same.some(({ way }) => way.clients * 2 >= way.all) ? undefined : 'for a few clients',
       values: { cause, client: way.client, clients: way.clients, address: way.served, interface: way.link },
       actions: [action],
-      details: others.map(each => spell(each.problem.text)),
+      details: others.map(each => formatPhrase(each.problem.text)),
     })
   })
 }

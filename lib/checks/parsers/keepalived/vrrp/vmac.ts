@@ -145,13 +145,13 @@ export function nameVmac(
   family: 4 | 6,
   { vmacPrefix = 'vrrp' }: GlobalModel,
 ): string {
-  const spell = (number: number | ''): string => {
+  const format = (number: number | ''): string => {
     const end: string = `${number}.${routerId?.value ?? 0}`
     return vmacPrefix.slice(0, maxNameLength - end.length) + end
   }
-  let name: string = spell('')
-  if (family === 6 && vmacNames.has(name)) name = spell(6)
-  for (let number = 1; vmacNames.has(name) && number <= maxNames; number++) name = spell(number)
+  let name: string = format('')
+  if (family === 6 && vmacNames.has(name)) name = format(6)
+  for (let number = 1; vmacNames.has(name) && number <= maxNames; number++) name = format(number)
   vmacNames.set(name, owner)
   return name
 }

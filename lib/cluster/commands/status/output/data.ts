@@ -1,7 +1,7 @@
 import { version } from '@lvs/checks/runtime'
 import { exitCodes } from '@lvs/plugin'
 import { renderFacts, renderPrometheus } from '@lvs/plugin/runner'
-import { spell, spellHint } from '@lvs/plugin/text'
+import { formatHint, formatPhrase } from '@lvs/plugin/text'
 import type { StayReason } from '#diagnose/stay/reason.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Entry } from '#model/evidence/evidence.ts'
@@ -23,7 +23,7 @@ function describeStatus(status: Status): object {
   const { look, cluster, state, sentence, causes, planned, alarms, remarks, picture, timeline } = status
   const describe = (problem: Problem) => {
     const { rule, variant, state, host, peer, check, text, clients, values, actions } = problem
-    const words = { text: spell(text), hint: spellHint(actions) }
+    const words = { text: formatPhrase(text), hint: formatHint(actions) }
     const about = aboutOf(problem)
     return { rule, variant, state, host, peer, check, ...words, about, clients, values, actions }
   }

@@ -1,7 +1,7 @@
 import { type Action, groupAlike, orderBy } from '@lvs/checks/core'
 import { type Gap, type State, severity } from '@lvs/plugin'
 import { paint } from '@lvs/plugin/runner'
-import { clean, cleanCommand, cleanStep, count, spellAction, spellHint } from '@lvs/plugin/text'
+import { clean, cleanCommand, cleanStep, count, formatAction, formatHint } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import {
@@ -132,7 +132,7 @@ function renderChanges({ changes = [], question }: Prediction, style: Style): st
 
 function renderSteps(steps: readonly Step[]): string[] {
   const rows = steps.flatMap(({ status, action, detail }, at) => [
-    [`${at + 1}.`, status, cleanStep(spellAction(action), action.command)],
+    [`${at + 1}.`, status, cleanStep(formatAction(action), action.command)],
     ...(detail === undefined ? [] : [['', '', clean(`(${detail})`)]]),
   ])
   return alignColumns(['', '', ''], rows).slice(1)
@@ -141,6 +141,6 @@ function renderSteps(steps: readonly Step[]): string[] {
 function renderGaps(predictions: readonly Prediction[], style: Style): string[] {
   const { shown, rest } = cutList(listUnseen(predictions), max.gaps, 'gap', style)
   const describe = ({ subject, reason, actions }: Gap) =>
-    clean([`not seen: ${subject}: ${reason}`, spellHint(actions) ?? []].flat().join('. '))
+    clean([`not seen: ${subject}: ${reason}`, formatHint(actions) ?? []].flat().join('. '))
   return [...shown.map(describe), ...rest]
 }

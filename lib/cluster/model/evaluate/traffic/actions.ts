@@ -1,6 +1,6 @@
 /** What to do about harm to real clients. */
 
-import { type Server, slowMs, spellLog, splitAddress } from '@lvs/checks/balancers'
+import { formatLogCommand, type Server, slowMs, splitAddress } from '@lvs/checks/balancers'
 import { type Action, fix, look, orElse, shortenKey, sumOf } from '@lvs/checks/core'
 import type { TableRow } from '@lvs/checks/simulation'
 import { joinWords } from '@lvs/plugin/text'
@@ -34,7 +34,7 @@ function adviseOnHarm(finding: TrafficFinding, all: readonly TrafficFinding[], p
   const { director, balancer } = tree
   const names: string = joinWords(namesOf(listSuspects(finding)), 3)
   const program = findProgramOfTree(tree, parts)
-  const log: string | undefined = program && spellLog(program)
+  const log: string | undefined = program && formatLogCommand(program)
   const ofProxy: Action = look(`On ${director}, read the log of ${balancer.name}`, log && `sudo ${log}`)
   const failure = kind === 'slow' ? undefined : harm.failure?.kind
   if (failure === 'proxy' && harm.failure?.isMisrouted && balancer.proxy)

@@ -12,7 +12,7 @@ import { aboutServices, expireTemplates, formatSeconds, nameServices, setOnDirec
 import { reportUncounted } from '../losses.ts'
 import { adviseOnHash, harms } from '../outcomes.ts'
 import { nameServers } from '../places.ts'
-import { keepsClients, type Progress, type Share, spellConnections, type Use } from './progress.ts'
+import { formatConnections, keepsClients, type Progress, type Share, type Use } from './progress.ts'
 
 function describe(shares: readonly Share[], { host }: Progress) {
   const pools = shares.map(({ pool }) => pool)
@@ -112,7 +112,7 @@ export function* judgeClients(progress: Progress): Generator<Concern> {
   const directors: string = joinWords(names)
   const wait = elsewhere(fix('Wait, and ask again'))
   const list = elsewhere(
-    look(`List the connections on ${directors}`, spellConnections(busy) ?? 'ipvsadm -Lnc'),
+    look(`List the connections on ${directors}`, formatConnections(busy) ?? 'ipvsadm -Lnc'),
   )
   const proxy: Use | undefined = busy.find(({ membership, open }) => membership && open === undefined)
   const uncounted: string = proxy

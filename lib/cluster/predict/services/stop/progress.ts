@@ -193,7 +193,7 @@ function readAgent(
 }
 
 /** The command that lists the connections of a proxy to each port of the server, also the idle ones. */
-export function spellConnections(uses: readonly Use[]): string | undefined {
+export function formatConnections(uses: readonly Use[]): string | undefined {
   const addresses: string[] = uses
     .flatMap(({ membership }) => membership?.own.map(({ address }) => address) ?? [])
     .filter(address => /^[\w.:[\]-]+$/.test(address))

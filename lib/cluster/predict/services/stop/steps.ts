@@ -7,7 +7,7 @@ import { isDown, isServing } from '#simulation/ipvs/pool.ts'
 import type { Step } from '../../prediction.ts'
 import { formatSeconds, lowerFirst, nameServices } from '../../words.ts'
 import { adviseOnHash } from '../outcomes.ts'
-import { type Progress, type Share, spellConnections, type Use } from './progress.ts'
+import { formatConnections, type Progress, type Share, type Use } from './progress.ts'
 
 /** `isDone` is undefined if nobody can see it. */
 type Draft = readonly [isDone: boolean | undefined, action: Action, detail?: string]
@@ -62,10 +62,10 @@ function listServers(uses: readonly Use[]): SwitchRequest['servers'] {
 }
 
 /** The command prints nothing once the server has no clients. */
-function spellCount(uses: readonly Use[]): string | undefined {
+function formatCount(uses: readonly Use[]): string | undefined {
   const [[first] = [], other] = groupAlike(uses, ({ balancer }) => balancer.name)
   const request = { servers: listServers(uses), socket: first?.membership?.tree.socket }
-  return (other === undefined ? first?.balancer.spellCount?.(request) : undefined) ?? spellConnections(uses)
+  return (other === undefined ? first?.balancer.spellCount?.(request) : undefined) ?? formatConnections(uses)
 }
 
 /** One action for each balancer. */
@@ -111,7 +111,7 @@ function* draftDrain(
   const isIdle = isKnown ? isDrained && left === undefined : undefined
   yield [
     undrained.length > 0 ? false : isIdle,
-    fix(`Wait until its connections${where} have ended`, spellCount(counted)),
+    fix(`Wait until its connections${where} have ended`, formatCount(counted)),
     left,
   ]
   const isOff: boolean = ofProxies.every(({ membership }) =>

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { lintFiles, unreadableFiles } from '../../../../../lib/checks/parsers/keepalived/file/lint.ts'
 import { fileRules } from '../../../../../lib/checks/parsers/keepalived/rules/file.ts'
 import type { SourceFile } from '../../../../../lib/checks/parsers/keepalived/sources.ts'
-import { spellHint } from '../../../../../lib/plugin/result/action.ts'
+import { formatHint } from '../../../../../lib/plugin/result/action.ts'
 
 const path = '/etc/keepalived/keepalived.conf'
 
@@ -101,11 +101,11 @@ describe('messages', () => {
   }
 
   test('the hint is a command with the path of the file', () => {
-    expect(spellHint(only(good.replaceAll('\n', '\r\n')).hint)).toBe(`Run: sed -i 's/\\r$//' ${path}`)
-    expect(spellHint(only(Buffer.from(good, 'utf16le')).hint)).toContain(
+    expect(formatHint(only(good.replaceAll('\n', '\r\n')).hint)).toBe(`Run: sed -i 's/\\r$//' ${path}`)
+    expect(formatHint(only(Buffer.from(good, 'utf16le')).hint)).toContain(
       `iconv -f UTF-16LE -t UTF-8 -o ${path}.new ${path} && cp `,
     )
-    expect(spellHint(only('weight\u00a01\n').hint)).toContain(`sed -i '1s/\\xC2\\xA0/ /g' ${path}`)
+    expect(formatHint(only('weight\u00a01\n').hint)).toContain(`sed -i '1s/\\xC2\\xA0/ /g' ${path}`)
   })
   test('a command for a pasted character spares comments, quoted texts and passwords', () => {
     const [code, quoted, bare] = ['status_code 200\u2013299', 'auth_pass "a\u2013b"', 'auth_pass a\u2013b']

@@ -14,7 +14,7 @@ import {
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { inspect } from '../../../../../lib/cluster/commands/objects/publish/publish.ts'
-import { spellHint } from '../../../../../lib/plugin/result/action.ts'
+import { formatHint } from '../../../../../lib/plugin/result/action.ts'
 import { makeFolder } from '../../../../support/temporary.ts'
 import { contentOf, publicationOf, run } from './support.ts'
 
@@ -45,7 +45,7 @@ describe('the first run', () => {
 
   test('is refused if the folder does not exist', () => {
     const [refusal] = inspect(publicationOf('/no/such/folder', files)).refused
-    expect(spellHint(refusal?.hint)).toContain('mkdir -p /no/such/folder')
+    expect(formatHint(refusal?.hint)).toContain('mkdir -p /no/such/folder')
   })
 })
 

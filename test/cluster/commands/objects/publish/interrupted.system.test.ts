@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { publish } from '../../../../../lib/cluster/commands/objects/publish/publish.ts'
-import { spellHint } from '../../../../../lib/plugin/result/action.ts'
+import { formatHint } from '../../../../../lib/plugin/result/action.ts'
 import { runProgram } from '../../../../support/binary.ts'
 import { within } from '../../../../support/deadline.ts'
 import { need } from '../../../../support/need.ts'
@@ -78,7 +78,7 @@ need('nagios4', 'root')('a run that is stopped while Nagios verifies', () => {
     const report = await within(0.3, deadline =>
       publish(nagiosFilesOf(live, { 'web.cfg': old }), deadline, { program: slowNagios(live) }),
     )
-    expect(spellHint(report.refused[0]?.hint)).toContain('--timeout')
+    expect(formatHint(report.refused[0]?.hint)).toContain('--timeout')
     expect(contentOf(live.folder)).toEqual({})
   })
 

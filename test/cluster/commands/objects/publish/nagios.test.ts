@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { fix } from '../../../../../lib/checks/core/action.ts'
 import type { PublishSettings } from '../../../../../lib/cluster/commands/objects/publish/publication.ts'
-import { spellHint } from '../../../../../lib/plugin/result/action.ts'
+import { formatHint } from '../../../../../lib/plugin/result/action.ts'
 import { contentOf, type LiveNagios, makeNagios, nagiosFilesOf, ownTemporary, run } from './support.ts'
 
 describe('if Nagios does not read the folder', () => {
@@ -12,7 +12,7 @@ describe('if Nagios does not read the folder', () => {
     using live = makeNagios()
     const main = live.write('other.cfg', 'cfg_file=base.cfg\n')
     const refused = await publish(live, { program: '/bin/true', verify: true }, main)
-    expect(spellHint(refused.refused[0]?.hint)).toContain(`/bin/true -v ${main}`)
+    expect(formatHint(refused.refused[0]?.hint)).toContain(`/bin/true -v ${main}`)
     expect(contentOf(live.folder)).toEqual({})
     expect(await publish(live, { program: '/bin/true' }, main)).toMatchObject({
       written: ['web.cfg'],

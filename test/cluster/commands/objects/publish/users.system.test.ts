@@ -10,7 +10,7 @@ import {
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { inFolderOf } from '../../../../../lib/cluster/commands/objects/publish/in-folder.ts'
-import { spellHint } from '../../../../../lib/plugin/result/action.ts'
+import { formatHint } from '../../../../../lib/plugin/result/action.ts'
 import { runProgram } from '../../../../support/binary.ts'
 import { need } from '../../../../support/need.ts'
 import { makeFolder } from '../../../../support/temporary.ts'
@@ -32,7 +32,7 @@ need(
     })
     const [{ message, hint }] = JSON.parse(stdout).refused
     expect(message).toContain(`'${folder.path}/a.cfg': permission denied`)
-    expect(spellHint(hint)).toContain('root')
+    expect(formatHint(hint)).toContain('root')
   })
 })
 
