@@ -1,4 +1,4 @@
 import type { Action } from '../../lib/plugin/result/action.ts'
 
 export const fix = (text: string, command?: string): Action => ({ kind: 'fix', text, command })
-export const look = (text: string, command?: string): Action => ({ kind: 'look', text, command })
+export const inspect = (text: string, command?: string): Action => ({ kind: 'look', text, command })

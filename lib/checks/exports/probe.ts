@@ -114,7 +114,7 @@ export {
   runCommand,
 } from '../probe/programs/command.ts'
 export { startGuarded } from '../probe/programs/kill-children.ts'
-export { forFirstLook, readShared, shareSources } from '../probe/share.ts'
+export { forFirstReading, readShared, shareSources } from '../probe/share.ts'
 export { explainSystemError } from '../probe/system-error.ts'
 export { findFamily } from '../probe/this-host.ts'
 export { Turns } from '../probe/turns.ts'

@@ -17,7 +17,7 @@ import { readNetwork } from '#probe/host/processes.ts'
 import { netFolder } from '#probe/host/sources.ts'
 import { type Outcome, success, valueIfOk } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
-import { readSettled } from '#probe/second-look.ts'
+import { readSettled } from '#probe/read-settled.ts'
 import {
   kernelTable,
   lacksKeepalived,

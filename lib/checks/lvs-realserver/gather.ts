@@ -6,7 +6,7 @@ import { readInterfaces } from '#probe/host/iproute.ts'
 import { readSockets } from '#probe/host/sockets.ts'
 import { success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
-import { forFirstLook, shareCommands } from '#probe/share.ts'
+import { forFirstReading, shareCommands } from '#probe/share.ts'
 import { readConntrack } from '#shared/kernel/gather.ts'
 import { findLosses } from '#shared/kernel/losses.ts'
 import { gatherPacketFilter } from '#shared/packet-filter/gather.ts'
@@ -89,7 +89,7 @@ async function gatherLocal(
     return local?.ok === true && localRouteOf(vip, local.value) !== undefined
   }
   const host = { interfaces, facing, routes, arp, firewall }
-  const first = await readSockets(forFirstLook(probes), deadline)
+  const first = await readSockets(forFirstReading(probes), deadline)
   const { targets, doubt } = await gatherRedirects(named, host, first, probes, deadline)
   const asked = gatherSockets(targets, isLocal, probes, deadline, first)
   const request = { targets, likely, gateways, interfaces: all, facing, isLocal, sockets: asked }

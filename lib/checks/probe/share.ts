@@ -77,6 +77,6 @@ export function readShared<T>(
 }
 
 /** Probes for a first look at this host: the output of a program may be that of another check, a moment ago. */
-export function forFirstLook(probes: Probes): Probes {
+export function forFirstReading(probes: Probes): Probes {
   return throughShare(probes, () => probes.share)
 }

@@ -8,7 +8,7 @@ import { readInterfaces } from '#probe/host/iproute.ts'
 import { readNeighbours } from '#probe/host/neighbours.ts'
 import { type Failure, failure } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
-import { forFirstLook } from '#probe/share.ts'
+import { forFirstReading } from '#probe/share.ts'
 import { listenForVips } from './adverts/gather.ts'
 import { findMacs, identifyHosts, listKnownHosts } from './answers/gather.ts'
 import { allVipsOf, type ConflictFacts, type VipFacts } from './facts.ts'
@@ -48,7 +48,7 @@ export async function gatherConflict(
 
   const hasIpv4 = vips.some(vip => familyOf(vip) === 4)
   const [interfaces, arping] = await Promise.all([
-    readInterfaces(forFirstLook(probes), deadline),
+    readInterfaces(forFirstReading(probes), deadline),
     hasIpv4 ? findArping(options.arping, probes, deadline) : undefined,
   ])
   const beforeRequests = { options, probes, deadline, instances, interfaces }

@@ -4,8 +4,8 @@ import { fix, look } from '#core/action.ts'
 import { isOfLoopback, parseAddress, vipsOf } from '#core/address.ts'
 import { listVipsWithoutVrrp } from '#parsers/keepalived/services.ts'
 import { readModel } from '#probe/host/config-model.ts'
-import { type FindFirstHop, prepareLook } from '#probe/host/look-ahead.ts'
 import { findOwnAddresses } from '#probe/host/own-address.ts'
+import { type FindFirstHop, prepareFirstHop } from '#probe/host/prepare-first-hop.ts'
 import { failure, type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { Turns } from '#probe/turns.ts'
@@ -37,15 +37,15 @@ export async function gatherPing(
   })
   const pinged = Promise.all(names.map(name => turns.run(() => ping(name))))
   // With several targets, it is unknown until the end which of them are silent.
-  const look = prepareLook(names.length === 1 ? names.join() : undefined, pinged, probes, deadline)
-  return { targets: await lookAtSilent(await markOwn(await pinged, options, probes, deadline), look) }
+  const look = prepareFirstHop(names.length === 1 ? names.join() : undefined, pinged, probes, deadline)
+  return { targets: await examineSilent(await markOwn(await pinged, options, probes, deadline), look) }
 }
 
 /** A fault of this host concerns all targets, so a few of them show it. */
 const maxInspected = 5
 
 /** Looks at the own path of this host to targets that do not answer. */
-async function lookAtSilent(
+async function examineSilent(
   targets: readonly TargetFacts[],
   look: FindFirstHop,
 ): Promise<readonly TargetFacts[]> {

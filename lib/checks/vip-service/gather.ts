@@ -54,7 +54,7 @@ export async function askService<Attempt extends Conversation>(
     asked,
     askInTurn(listed.value, Math.max(minDirect, maxAtOnce - options.connections), deadline, askServer),
     Promise.all(samples),
-    own === undefined ? lookIfSilent(asked, vip, probes, deadline) : undefined,
+    own === undefined ? examineIfSilent(asked, vip, probes, deadline) : undefined,
   ])
   return {
     vip: throughVip,
@@ -94,7 +94,7 @@ async function askInTurn<Attempt>(
 const patience = 2_000
 
 /** Looks at the own path of this host if the VIP does not answer, even before the connections have used up all the time. */
-async function lookIfSilent(
+async function examineIfSilent(
   asked: Promise<readonly Conversation[]>,
   { host, family }: Target,
   probes: Probes,

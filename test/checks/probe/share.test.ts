@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { CommandOutcome } from '../../../lib/checks/probe/programs/command.ts'
-import { forFirstLook, shareSources } from '../../../lib/checks/probe/share.ts'
+import { forFirstReading, shareSources } from '../../../lib/checks/probe/share.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
 
@@ -16,8 +16,8 @@ function answerInTurn(...answers: CommandOutcome[]) {
 
 test('first looks share an answer, and a second look gets a new one', async () => {
   const probes = answerInTurn(print('old'), print('new'))
-  expect(await forFirstLook(probes).command('ip', ['address'], deadline)).toEqual(print('old'))
-  expect(await forFirstLook(probes).command('ip', ['address'], deadline)).toEqual(print('old'))
+  expect(await forFirstReading(probes).command('ip', ['address'], deadline)).toEqual(print('old'))
+  expect(await forFirstReading(probes).command('ip', ['address'], deadline)).toEqual(print('old'))
   expect(await probes.command('ip', ['address'], deadline)).toEqual(print('new'))
 })
 
@@ -31,7 +31,7 @@ test.each([
   ['ip', 'address'],
   ['iptables', '--version'],
 ])('the timeout of one check is not the answer for another: %s %s', async (program, word) => {
-  const probes = forFirstLook(answerInTurn(late, print('in time')))
+  const probes = forFirstReading(answerInTurn(late, print('in time')))
   expect(await probes.command(program, [word], deadline)).toEqual(late)
   expect(await probes.command(program, [word], deadline)).toEqual(print('in time'))
 })

@@ -13,7 +13,7 @@ import type { Metric } from '../../../lib/plugin/result/metric.ts'
 import type { State } from '../../../lib/plugin/result/state.ts'
 import { anyCharacter } from '../../support/any-character.ts'
 import { harmful, parseOutput } from '../../support/output.ts'
-import { fix, look } from '../support.ts'
+import { fix, inspect } from '../support.ts'
 
 const plain = { service: 'VIP PING', verbosity: 0, colour: false, explainCommand: 'lvs-checks explain' }
 const metric = (label: string): Metric => ({ label, value: 1, unit: 'ms', min: 0 })
@@ -22,7 +22,7 @@ const report = makeReporter({
   prefix: { state: 'advice', when: '' },
 })
 const refused = report('refused', '192.0.2.12:80 refuses', {
-  actions: [look('Check what listens', 'ss -ltn')],
+  actions: [inspect('Check what listens', 'ss -ltn')],
   details: ['connected from 198.51.100.7'],
   metrics: [metric('time_2')],
 })
@@ -93,7 +93,7 @@ describe('text', () => {
   test('each action has its own line, and no full stop follows a command', () => {
     const actions = [
       fix('Start it', 'systemctl start keepalived'),
-      look('Find the cause', 'journalctl -u keepalived -n 50'),
+      inspect('Find the cause', 'journalctl -u keepalived -n 50'),
     ]
     expect(renderText({ ...refused, actions }, plain)).toContain(
       '\nhint: Start it: systemctl start keepalived\nhint: Find the cause: journalctl -u keepalived -n 50\n',

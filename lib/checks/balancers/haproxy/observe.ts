@@ -33,7 +33,7 @@ import { type HaproxyState, parseStatistics } from './state.ts'
 import { addTraffic, followLogAlone, followStatistics } from './traffic.ts'
 
 /** Each busy proxy has a queue for a moment. */
-const secondLookMs: number = 1_500
+const secondReadingMs: number = 1_500
 
 const queuesGap: string = 'the queues and limits of HAProxy'
 
@@ -64,7 +64,7 @@ export async function observeHaproxy(
   const readAgain = async (): Promise<HaproxyState | undefined> =>
     (await readStatistics(request.config, probes, deadline)).state
   const confirmQueues = async (): Promise<HaproxyState | undefined> => {
-    await pause(secondLookMs, deadline)
+    await pause(secondReadingMs, deadline)
     const later = await readStatistics(request.config, probes, deadline)
     if (later.problem !== undefined) noteGap(queuesGap, later.problem, probes)
     return later.state

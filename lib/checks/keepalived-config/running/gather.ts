@@ -5,7 +5,7 @@ import { readInterfaces } from '#probe/host/iproute.ts'
 import type { ConfigLocation } from '#probe/host/keepalived-config.ts'
 import { readUptime } from '#probe/host/processes.ts'
 import type { Probes } from '#probe/probes.ts'
-import { forFirstLook } from '#probe/share.ts'
+import { forFirstReading } from '#probe/share.ts'
 import type { Remark } from '../file/facts.ts'
 import { claims } from './claims.ts'
 import type { RunningFacts } from './facts.ts'
@@ -52,7 +52,7 @@ async function selectMasters(
   probes: Probes,
   deadline: Deadline,
 ): Promise<VrrpInstance[]> {
-  const interfaces = await readInterfaces(forFirstLook(probes), deadline)
+  const interfaces = await readInterfaces(forFirstReading(probes), deadline)
   if (!interfaces.ok) return []
   const isHeld = ({ address, device }: VrrpInstance['vips'][number]): boolean =>
     holdingsOf(address, interfaces.value).some(

@@ -1,6 +1,6 @@
 import { chosenFamily, type Deadline, remaining, withinSeconds } from '@lvs/plugin'
-import { prepareLook } from '#probe/host/look-ahead.ts'
 import { findAskedVip } from '#probe/host/own-address.ts'
+import { prepareFirstHop } from '#probe/host/prepare-first-hop.ts'
 import type { ConnectionFacts } from '#probe/net/connection-facts.ts'
 import { askNrpeVersion } from '#probe/net/nrpe.ts'
 import type { TcpReply } from '#probe/net/tcp.ts'
@@ -45,7 +45,7 @@ export async function gatherRemote(
     return isAnswered(await pinged) ? undefined : connecting
   }
   const answers = Promise.all([pinged, options['ping-first'] ? connectUnlessUp() : connect()])
-  const look = prepareLook(target, answers, probes, deadline)
+  const look = prepareFirstHop(target, answers, probes, deadline)
   const [ping, tcp] = await answers
   const own = await findAskedVip(ping.ok ? ping.value.address : undefined, probes, deadline)
   if (tcp === undefined) return { ping, port, own }

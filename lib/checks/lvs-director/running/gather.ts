@@ -11,7 +11,7 @@ import { selectLocal } from '#probe/host/local-addresses.ts'
 import { type Outcome, success } from '#probe/outcome.ts'
 import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
-import { forFirstLook } from '#probe/share.ts'
+import { forFirstReading } from '#probe/share.ts'
 import { type Connected, watchingTime } from '#shared/connected-clients.ts'
 import { readingOf } from '#shared/packet-filter/facts.ts'
 import type { ExpectedFacts, ExpectedInstance, LocalFacts } from '../facts.ts'
@@ -26,7 +26,7 @@ export async function renameVmacs(
   if (!expected.ok || expected.value.netNamespace !== undefined) return expected
   const { instances } = expected.value
   if (!instances.some(({ usesVmac }) => usesVmac)) return expected
-  const interfaces = await readInterfaces(forFirstLook(probes), deadline)
+  const interfaces = await readInterfaces(forFirstReading(probes), deadline)
   if (!interfaces.ok) return expected
   return success({ ...expected.value, instances: instances.map(each => renameVmac(each, interfaces.value)) })
 }

@@ -12,7 +12,7 @@ import { readInterfaces } from '#probe/host/iproute.ts'
 import { locateConfig } from '#probe/host/keepalived-config.ts'
 import { type Outcome, success, valueIfOk } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
-import { forFirstLook } from '#probe/share.ts'
+import { forFirstReading } from '#probe/share.ts'
 import { gatherPacketFilter } from '#shared/packet-filter/gather.ts'
 import type { LocalFacts, OwnVip, SocketFacts, Target } from '../facts.ts'
 import { findFacing } from '../interfaces/director-links.ts'
@@ -32,7 +32,7 @@ export async function gatherOnDirector(
 ): Promise<LocalFacts> {
   const usesIpv6: boolean = options['local-service'].some(({ vip }) => familyOf(vip) === 6)
   const [interfaces, load, firewall, { model, isElsewhere, ...own }] = await Promise.all([
-    readInterfaces(forFirstLook(probes), deadline),
+    readInterfaces(forFirstReading(probes), deadline),
     readLoad(probes),
     gatherPacketFilter(options.firewall, probes, deadline, usesIpv6),
     readOwnConfig(options, probes, deadline),

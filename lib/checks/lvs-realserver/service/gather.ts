@@ -12,7 +12,7 @@ import { readSockets, type SocketReading } from '#probe/host/sockets.ts'
 import { type Outcome, success } from '#probe/outcome.ts'
 import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
-import { forFirstLook } from '#probe/share.ts'
+import { forFirstReading } from '#probe/share.ts'
 import { type PortAnswer, type SocketFacts, type Target, waitingSeconds } from '../facts.ts'
 import { findListening, socketPlaceOf } from './listening.ts'
 
@@ -33,7 +33,7 @@ export async function gatherSockets(
   deadline: Deadline,
   known?: Outcome<SocketReading>,
 ): Promise<Outcome<SocketFacts>> {
-  const first = known ?? (await readSockets(forFirstLook(probes), deadline))
+  const first = known ?? (await readSockets(forFirstReading(probes), deadline))
   if (!first.ok) return first
   const ports = new Set(targets.flatMap(listPorts).map(portOf))
   const select = (all: readonly Socket[]) => mergeSockets(all.filter(each => ports.has(portOf(each))))

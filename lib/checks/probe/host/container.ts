@@ -62,7 +62,7 @@ interface Sight {
   readonly ofHost: readonly Mount[]
 }
 
-async function look({ pid, root, config }: Contained, probes: Asking): Promise<Sight> {
+async function readContainer({ pid, root, config }: Contained, probes: Asking): Promise<Sight> {
   const [own, ofHost] = await Promise.all([readMounts(pid, probes), readMounts('self', probes)])
   if (config !== undefined) {
     const folder = config.startsWith('/') ? undefined : await readStartFolder(pid, probes)
@@ -78,7 +78,7 @@ async function look({ pid, root, config }: Contained, probes: Asking): Promise<S
 
 /** The file that the keepalived of a container uses. */
 export async function findContainerFile(container: Contained, probes: Asking): Promise<ContainerFile> {
-  return fileOf(container, await look(container, probes))
+  return fileOf(container, await readContainer(container, probes))
 }
 
 function fileOf({ root }: Contained, { inner, own, ofHost }: Sight): ContainerFile {
@@ -100,7 +100,7 @@ export async function matchContainerFile(
   container: Contained,
   probes: Asking,
 ): Promise<ContainerFile | 'other' | 'unknown'> {
-  const sight = await look(container, probes)
+  const sight = await readContainer(container, probes)
   const { inner, own, ofHost } = sight
   const file = fileOf(container, sight)
   const about = await probes.describeFile(given)

@@ -35,10 +35,10 @@ export async function askFilterProgram<T>(
   return failure(
     'malformed',
     `the output of ${command} is cut or has an unknown format`,
-    lookAtOutput(command),
+    inspectOutput(command),
   )
 }
 
-export function lookAtOutput(command: string): Hint {
+export function inspectOutput(command: string): Hint {
   return [look('Run as root', command)]
 }

@@ -3,7 +3,7 @@ import { joinWords, quote } from '@lvs/plugin/text'
 import { dropUnread, hasQueues, parseQueues } from '#parsers/firewall/queues.ts'
 import type { Ruleset } from '#parsers/firewall/ruleset.ts'
 import { type Failure, failure, type Outcome, success, valueIfOk } from '../outcome.ts'
-import { type Asking, lookAtOutput } from './filter-program.ts'
+import { type Asking, inspectOutput } from './filter-program.ts'
 import type { FirewallReading } from './firewall-reading.ts'
 import { adviseInstall } from './install-command.ts'
 import { readIpsecPolicies } from './ipsec.ts'
@@ -85,7 +85,7 @@ async function findNftGap(
         `${text}, and iptables-save is not installed`,
         await adviseInstall('iptables', probes),
       )
-    : failure('malformed', `${text}, and ${save.command} does not show them`, lookAtOutput(save.command))
+    : failure('malformed', `${text}, and ${save.command} does not show them`, inspectOutput(save.command))
 }
 
 /** Only root may read which queues have a reader. A kernel without this file has none. */

@@ -5,7 +5,7 @@ import { parseVariant, type Variant } from '#parsers/firewall/iptables-variant.t
 import { parseIptablesSave } from '#parsers/firewall/parse-iptables.ts'
 import type { Ruleset } from '#parsers/firewall/ruleset.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
-import { type Asking, askFilterProgram, lookAtOutput } from './filter-program.ts'
+import { type Asking, askFilterProgram, inspectOutput } from './filter-program.ts'
 import { readTextFile } from './text-file.ts'
 
 /** What one of the programs `iptables-save`, `iptables-legacy-save` and `iptables-nft-save` has printed. */
@@ -140,5 +140,5 @@ function findLegacyGap(
   }
   const lost = tables?.filter(table => !save.ruleset.some(chain => tableOf(chain) === table)) ?? []
   const text = `${save.command} does not show these tables of the kernel: ${joinWords(lost.map(each => quote(each)))}`
-  return lost.length === 0 ? [] : [failure('malformed', text, lookAtOutput(save.command))]
+  return lost.length === 0 ? [] : [failure('malformed', text, inspectOutput(save.command))]
 }

@@ -10,7 +10,7 @@ import type { Connection, ConnectionFacts } from './connection-facts.ts'
 import { disconnect, hangUp } from './hang-up.ts'
 import { tryEachAddress } from './resolve.ts'
 import { type SilenceWatch, silentSeconds, watchSilence } from './silence.ts'
-import { explainSocketError, lookOnThisHost, noAnswer, noAnswerWithin } from './socket-error.ts'
+import { explainSocketError, inspectThisHost, noAnswer, noAnswerWithin } from './socket-error.ts'
 import type { Target } from './target.ts'
 
 /**
@@ -88,7 +88,7 @@ function explainOwnDrops(seconds: number): Failure {
   return failure(
     'denied',
     `no answer within ${seconds} s, but this host dropped its own packets (packet filter, or full connection table)`,
-    lookOnThisHost('nft list ruleset; iptables -S OUTPUT; dmesg'),
+    inspectThisHost('nft list ruleset; iptables -S OUTPUT; dmesg'),
   )
 }
 
@@ -105,10 +105,10 @@ function explainConnectError(error: Error, reached: ConnectionFacts, deadline: D
     return { ...failure('unreachable', 'a router has no route to the server'), cause: 'no-route-at-router' }
   if (failed.kind !== 'unreachable') return failed
   const { address } = reached
-  if (isLocal) return { ...failed, code, hint: lookOnThisHost(`ip route get ${address}`) }
+  if (isLocal) return { ...failed, code, hint: inspectThisHost(`ip route get ${address}`) }
   return {
     ...failed,
-    hint: lookOnThisHost(`ip route get ${address}; ip neigh show to ${address}`),
+    hint: inspectThisHost(`ip route get ${address}; ip neigh show to ${address}`),
   }
 }
 

@@ -49,7 +49,7 @@ export function explainSocketError(error: Error, deadline: Deadline, connection?
 }
 
 /** The hint to run a command on the host of the check. */
-export function lookOnThisHost(command: string): Hint {
+export function inspectThisHost(command: string): Hint {
   return [elsewhere(look('Run on this host', command))]
 }
 

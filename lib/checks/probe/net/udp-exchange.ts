@@ -8,7 +8,7 @@ import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { ConnectionFacts, Timed } from './connection-facts.ts'
 import { tryEachAddress } from './resolve.ts'
 import { lastTryMs, silentSeconds } from './silence.ts'
-import { explainSocketError, lookOnThisHost, noAnswer, noAnswerWithin } from './socket-error.ts'
+import { explainSocketError, inspectThisHost, noAnswer, noAnswerWithin } from './socket-error.ts'
 import type { Target } from './target.ts'
 import { openSocketPair, type SocketPair } from './udp-sockets.ts'
 
@@ -228,5 +228,5 @@ function explainOwnError(error: Error, address: string, deadline: Deadline): Fai
   if (failed.kind === 'malformed')
     return { ...failure('denied', `this host cannot send the datagram (${code})`), code }
   if (failed.kind !== 'unreachable') return failed
-  return { ...failed, code, hint: lookOnThisHost(`ip route get ${address}`) }
+  return { ...failed, code, hint: inspectThisHost(`ip route get ${address}`) }
 }

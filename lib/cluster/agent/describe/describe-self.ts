@@ -15,7 +15,7 @@ import {
   findKeepalived,
   findKeepalivedOf,
   findManager,
-  forFirstLook,
+  forFirstReading,
   locateByOptions,
   type Outcome,
   type Probes,
@@ -148,7 +148,7 @@ type DescribedHost = Pick<Self, 'hostName' | 'addresses' | 'listening' | 'proxie
 
 async function describeHost(model: Addressed, probes: Probes, deadline: Deadline): Promise<DescribedHost> {
   const [sockets, addresses, hostName] = await Promise.all([
-    readSockets(forFirstLook(probes), deadline),
+    readSockets(forFirstReading(probes), deadline),
     readLocalAddresses('/proc/net', probes),
     readHostName(probes),
   ])

@@ -53,7 +53,7 @@ export function listSteps(fault: Fault, cluster: Cluster, cutOff: CutOff | undef
   const lacksHint = cause.shows === 'content' && cause.actions.length === 0
   if ((isUnexplained(cause) || lacksHint) && !isOneHost) {
     const ofNat: NextStep[] = adviseOnNat(cause, cluster)
-    const places: NextStep[] = listPlacesToLook(alike, cluster, ofNat.length > 0 ? 'then' : 'look next')
+    const places: NextStep[] = listPlacesToInspect(alike, cluster, ofNat.length > 0 ? 'then' : 'look next')
     return [...ofNat, ...places, ...adviseOnProxy(cause)]
   }
   const ofWayBack = cause.rule === 'clients-unanswered' && !isOneHost ? adviseOnNat(cause, cluster) : []
@@ -76,14 +76,14 @@ export function listSteps(fault: Fault, cluster: Cluster, cutOff: CutOff | undef
     ...(steps.some(({ isRollout }) => isRollout) ? [] : adviseLoading(fault, cluster)),
     ...(open.length === 0 || isOneHost
       ? []
-      : listPlacesToLook(open, cluster, 'if that does not help,').slice(0, 1)),
+      : listPlacesToInspect(open, cluster, 'if that does not help,').slice(0, 1)),
   ]
 }
 
 /** In place of the steps for a cause that is only a weak suspect. */
 export function listStepsForSymptoms({ consequences }: Fault, cluster: Cluster): NextStep[] {
   const seen: Problem[] = consequences.filter(({ place }) => place === 'service')
-  return seen.length === 0 ? [] : listPlacesToLook(seen, cluster)
+  return seen.length === 0 ? [] : listPlacesToInspect(seen, cluster)
 }
 
 /**
@@ -277,10 +277,10 @@ function adviseOnPing({ place, rule, host }: Problem, { realServers }: Cluster):
   return [look(`Check whether ${host} is running, and whether a director reaches it`, `ping ${address}`)]
 }
 
-type PlaceToLook = readonly [where: string, command: string, words?: string]
+type PlaceToInspect = readonly [where: string, command: string, words?: string]
 
 /** Each step sees something that this run has not seen. */
-function listPlacesToLook(failing: readonly Problem[], cluster: Cluster, first = 'look next'): NextStep[] {
+function listPlacesToInspect(failing: readonly Problem[], cluster: Cluster, first = 'look next'): NextStep[] {
   const { index, findVip } = cluster
   // On these hosts, root would see more.
   const unexamined = new Set(
@@ -310,7 +310,7 @@ function listPlacesToLook(failing: readonly Problem[], cluster: Cluster, first =
     .findDirector(directors[0])
     ?.programs.find(each => service && each.services.includes(service.key))
   const log: string | undefined = own && formatLogCommand(own)
-  const program: PlaceToLook[] =
+  const program: PlaceToInspect[] =
     log !== undefined
       ? [[on(serving), log, `Read the log of ${own?.name}`]]
       : sockets && serving.length > 0
@@ -323,9 +323,9 @@ function listPlacesToLook(failing: readonly Problem[], cluster: Cluster, first =
     : 'lvs-checks status'
   const unseen = [directors, servers]
     .map(hosts => hosts.filter(name => unexamined.has(name)))
-    .flatMap((hosts): PlaceToLook[] => (hosts.length === 0 ? [] : [[on(hosts), examine]]))
+    .flatMap((hosts): PlaceToInspect[] => (hosts.length === 0 ? [] : [[on(hosts), examine]]))
   const packets = `host ${vip}${service?.port === undefined ? '' : ` and port ${service.port}`}`
-  const watch: PlaceToLook = [
+  const watch: PlaceToInspect = [
     on(directors),
     `tcpdump -ni any ${packets}`,
     'Watch whether requests arrive and answers leave',
@@ -335,7 +335,7 @@ function listPlacesToLook(failing: readonly Problem[], cluster: Cluster, first =
   return makeSteps([...unseen, ...(isRefusedHere ? [...program, watch] : [watch, ...program])], first)
 }
 
-function makeSteps(places: readonly PlaceToLook[], first: string): NextStep[] {
+function makeSteps(places: readonly PlaceToInspect[], first: string): NextStep[] {
   return places.map(([where, command, words], at) =>
     makeStep(
       `${at === 0 ? first : 'then'} ${where}`,

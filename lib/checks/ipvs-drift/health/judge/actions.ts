@@ -38,7 +38,7 @@ export function adviseDown(down: readonly ServerInService[], canRepair: boolean)
     if (canRepair && failures.every(({ pair }) => isPassing(pair))) {
       return adviseUndo(...missing.flatMap(restoreServer), ...having('inhibited').map(enableServer))
     }
-    const showLog = adviseLook(failed.pair)
+    const showLog = adviseInspection(failed.pair)
     if (!canRepair || missing.length === 0) return [showLog]
     // Nobody removes a real server from many virtual servers by hand, and a restart would move the VIPs.
     return [showLog, missing.length > commandLimit ? reloadIfChanged : undo(missing.flatMap(restoreServer))]
@@ -106,7 +106,7 @@ function adviseCause(pair: ServerPair): Hint | undefined {
       elsewhere(fix('If it is, allow this director in its packet filter')),
     ]
   }
-  if (kind !== 'answer' || url === undefined) return hint ?? [adviseLook(pair)]
+  if (kind !== 'answer' || url === undefined) return hint ?? [adviseInspection(pair)]
   const header = host === undefined ? '' : ` -H ${quoteWord(`Host: ${host}`)}`
   const seeAnswer: Action = look('See what it answers', `curl -gi${header} ${quoteWord(url)}`)
   const correction: Action | undefined = adviseCorrection(health, place)
@@ -124,7 +124,7 @@ function adviseCause(pair: ServerPair): Hint | undefined {
 }
 
 /** Names the health checks of a real server, and what keepalived has logged about it. */
-function adviseLook({ expected: { real, port } }: ServerPair): Action {
+function adviseInspection({ expected: { real, port } }: ServerPair): Action {
   const checks = real.checkers.map(checker =>
     [0, port].includes(checker.port ?? 0) ? checker.type : `${checker.type} on port ${checker.port}`,
   )

@@ -3,7 +3,7 @@ import type { Model } from '#parsers/keepalived/model.ts'
 import { readDevices } from '#probe/host/devices.ts'
 import { readInterfaces } from '#probe/host/iproute.ts'
 import type { Probes } from '#probe/probes.ts'
-import { forFirstLook } from '#probe/share.ts'
+import { forFirstReading } from '#probe/share.ts'
 import type { ConfigGiven } from '../../options.ts'
 import type { HostDiagnostic } from '../rules.ts'
 import { hasUnicast, lintSources, lintUnicast, listForeignSources } from './addresses.ts'
@@ -22,7 +22,7 @@ export async function lintHost(
   const interfaces = await readDevices('/proc/self/net', probes)
   const bound = listForeignSources(model)
   const needsAddresses = hasUnicast(model) || bound.length > 0
-  const addresses = needsAddresses ? await readInterfaces(forFirstLook(probes), deadline) : undefined
+  const addresses = needsAddresses ? await readInterfaces(forFirstReading(probes), deadline) : undefined
   return [
     ...lintInterfaces(model, interfaces),
     ...(addresses === undefined ? [] : [...lintUnicast(model, addresses), ...lintSources(bound, addresses)]),

@@ -41,7 +41,7 @@ interface Attempt {
 }
 
 /** Between two looks, the time of a connection without a packet falls by at least so many seconds. */
-const betweenLooks = 2
+const betweenReadings = 2
 
 /** Seconds in which all neighbours have found the new MASTER. The log is exact to a second. */
 const settling = 5
@@ -62,7 +62,7 @@ export function withoutQueued(connections: readonly Connection[], secondsAsMaste
 export function findIdleStates(first: readonly Connection[], second: readonly Connection[]): Set<string> {
   const earlier = findGuessedTimes(first)
   const idle = [...findGuessedTimes(second)].filter(
-    ([state, time]) => time <= (earlier.get(state) ?? 0) - betweenLooks,
+    ([state, time]) => time <= (earlier.get(state) ?? 0) - betweenReadings,
   )
   return new Set(idle.map(([state]) => state))
 }
@@ -96,7 +96,7 @@ export function countAnswers(
     const earlier = isAnswered ? undefined : waiting?.get(keyOf(connection))
     const isLost = isCut || (!isAnswered && (age >= patience || earlier !== undefined))
     const isFresh = state === 'SYN_RECV' && waiting !== undefined && age <= patience
-    const isRepeated = isFresh && earlier !== undefined && earlier - left < betweenLooks
+    const isRepeated = isFresh && earlier !== undefined && earlier - left < betweenReadings
     const packet = isRepeated ? 'repeated' : isFresh && earlier === undefined ? 'new' : undefined
     return { client, server, isAnswered, isLost, isCut, age, isIdle: idle.has(state), packet }
   }

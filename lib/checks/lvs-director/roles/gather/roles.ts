@@ -16,7 +16,7 @@ import { readInterfaces, readRoute } from '#probe/host/iproute.ts'
 import { readLocalAddresses, selectLocal } from '#probe/host/local-addresses.ts'
 import { type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
-import { readSettled } from '#probe/second-look.ts'
+import { readSettled } from '#probe/read-settled.ts'
 import type { TableLocation } from '../../daemon/gather/namespace.ts'
 import type {
   ExpectedFacts,

@@ -7,7 +7,7 @@ import type { Route } from '#parsers/host/route.ts'
 import { readInterfaces, readRoute } from '#probe/host/iproute.ts'
 import { failure, type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
-import { forFirstLook } from '#probe/share.ts'
+import { forFirstReading } from '#probe/share.ts'
 import { allVipsOf, type InstanceFacts, instanceOf, type RoutedVip, type VipPlace } from '../../facts.ts'
 import type { RequestContext } from '../../gather-context.ts'
 
@@ -150,7 +150,7 @@ export async function sortOwnVips(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<{ readonly announced: readonly string[]; readonly others: readonly string[] }>> {
-  const interfaces = await readInterfaces(forFirstLook(probes), deadline)
+  const interfaces = await readInterfaces(forFirstReading(probes), deadline)
   if (!interfaces.ok) return interfaces
   const isInNetwork = (vip: string, { addresses }: Interface): boolean =>
     addresses.some(

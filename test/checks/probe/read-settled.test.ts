@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readSettled } from '../../../lib/checks/probe/second-look.ts'
+import { readSettled } from '../../../lib/checks/probe/read-settled.ts'
 import type { Deadline } from '../../../lib/plugin/run/deadline.ts'
 
 /** Reads these values one after the other. Each reading takes `takes` milliseconds. */

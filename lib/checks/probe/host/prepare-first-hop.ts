@@ -14,7 +14,7 @@ const searchMs = 3_100
  * during the last second of its pings.
  * @param answer ends when the target has answered, or has had all its time
  */
-export function prepareLook(
+export function prepareFirstHop(
   target: string | undefined,
   answer: Promise<object>,
   probes: Probes,
