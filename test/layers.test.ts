@@ -254,7 +254,7 @@ describe('dependencies point one way', () => {
     )
     const above = sources.filter(file => /^lib\/cluster\/(?:model|predict|diagnose|tell)\//.test(file))
     const asking = imports.filter(
-      ({ from, to }) => above.includes(from) && to.startsWith('lib/cluster/look/'),
+      ({ from, to }) => above.includes(from) && to.startsWith('lib/cluster/collect/'),
     )
     expect([...judging, ...asking].map(show)).toEqual([])
     expect(above.filter(file => /\b(?:Probes|Deadline)\b/.test(code(file)))).toEqual([])

@@ -1,9 +1,9 @@
 /** Collects the evidence about the servers that new files add: from their agents, or else from the look. */
 
 import { parseAddress } from '@lvs/checks/core'
-import type { Asking } from './look/agents.ts'
-import { askNewServer } from './look/new-server.ts'
-import { nameTransport } from './look/transport.ts'
+import type { Asking } from './collect/agents.ts'
+import { askNewServer } from './collect/new-server.ts'
+import { nameTransport } from './collect/transport.ts'
 import type { Cluster } from './model/cluster.ts'
 import { listNewServers, listUsedServers, type NewServer } from './predict/reload/new-servers.ts'
 import { listHeld, type Pending } from './predict/reload/pending.ts'
@@ -15,7 +15,7 @@ import { emptySite, type Site } from './site/file/site.ts'
 import { listStates } from './site/file/site-options.ts'
 import { listRealServers, type RealServerHost } from './site/plan/hosts.ts'
 import type { NamedHost } from './wire/layout.ts'
-import type { Snapshot } from './wire/look.ts'
+import type { Snapshot } from './wire/snapshot.ts'
 
 export interface EvidenceSources {
   /** Absent if no host may be asked. */
@@ -129,8 +129,10 @@ async function gatherEvidence(
   return { ...host, ...rest, results }
 }
 
-function listResults(name: string, look: EvidenceSources['look']): CheckResult[] {
-  return look?.reports.filter(({ host, check }) => host === name && check === 'check_lvs_realserver') ?? []
+function listResults(name: string, snapshot: EvidenceSources['look']): CheckResult[] {
+  return (
+    snapshot?.reports.filter(({ host, check }) => host === name && check === 'check_lvs_realserver') ?? []
+  )
 }
 
 function listWorkingBehindNat(cluster: Cluster, { look }: EvidenceSources): CheckResult[] {

@@ -5,7 +5,7 @@ import type { Context, Loaders } from './agent/run-check.ts'
 import type { FailoverOptions } from './site/options/failover-options.ts'
 import { type ClusterOptions, clusterOptions, namesCluster } from './site/options/options.ts'
 import { emptyLayout } from './site/plan/layout.ts'
-import type { Snapshot } from './wire/look.ts'
+import type { Snapshot } from './wire/snapshot.ts'
 
 /** Runs all checks of a cluster, or those of this host. */
 export async function gatherCluster(
@@ -33,8 +33,8 @@ export async function gatherCluster(
     return { ...nothing, description: await answerReadiness(context) }
   }
   if (options.agent) return (await import('./agent/answer.ts')).answerAll(options, context)
-  if (namesCluster(options)) return (await import('./take-look.ts')).takeLook(options, context)
-  return (await import('./look-at-own-host.ts')).lookAtOwnHost(options, context)
+  if (namesCluster(options)) return (await import('./take-snapshot.ts')).takeSnapshot(options, context)
+  return (await import('./collect-own-host.ts')).collectOwnHost(options, context)
 }
 
 /** check_lvs_failover asks the hosts as check_lvs_cluster does. */

@@ -5,8 +5,8 @@ import { crc32 } from 'node:zlib'
 import { failure, noteGap, openStored, type Probes } from '@lvs/checks/probe'
 import { worst } from '@lvs/plugin'
 import { storeGap } from '@lvs/plugin/runner'
+import { nameInCache } from './collect/last-known.ts'
 import { isAftermath } from './diagnose/aftermath.ts'
-import { nameInCache } from './look/last-known.ts'
 import { makeCluster } from './model/cluster.ts'
 import { hostsOf } from './model/problem.ts'
 import { clusterFiles, listKeys } from './probe/stored-files.ts'
@@ -17,16 +17,16 @@ import {
   historyLimits,
   isOnSchedule,
   listPeriods,
-  nameLook,
+  nameSnapshot,
   type Period,
   type Recorder,
 } from './wire/history.ts'
-import type { Snapshot } from './wire/look.ts'
+import type { Snapshot } from './wire/snapshot.ts'
 
 type HistoryOptions = Pick<DirectorsOptions, 'site' | 'config' | 'ssh-option'>
 
 export interface Recording {
-  /** The result of writeSavedLook({ look }), if the caller has it. It may lack the hosts in maintenance. */
+  /** The result of writeSavedSnapshot({ look }), if the caller has it. It may lack the hosts in maintenance. */
   readonly text?: string
   /** Seconds until the next look is due. A much later one leaves a gap. */
   readonly interval?: number
@@ -41,28 +41,28 @@ export function nameHistory(options: HistoryOptions): string {
 
 /**
  * Adds a new look to the history of its cluster. It never throws, because the verdict of this run matters more.
- * @param look of the whole cluster, with its hosts in maintenance
+ * @param snapshot of the whole cluster, with its hosts in maintenance
  */
-export async function recordLook(
-  look: Snapshot,
+export async function recordSnapshot(
+  snapshot: Snapshot,
   options: HistoryOptions,
   probes: Probes,
   { text, interval = 60, recorder = 'check' }: Recording = {},
 ): Promise<void> {
   try {
-    if (look.isOnlyConfiguration) return
-    const [key, time] = [nameHistory(options), Math.floor(look.ended)]
+    if (snapshot.isOnlyConfiguration) return
+    const [key, time] = [nameHistory(options), Math.floor(snapshot.ended)]
     const periods = listPeriods(await listKeys(clusterFiles.history, `${key}.${recorder}.`, probes))
     const last = periods.at(-1)
     const number = (last?.number ?? 0) + 1
-    const own = { key, recorder, number, start: time, interval: Math.ceil(interval), ...summarize(look) }
+    const own = { key, recorder, number, start: time, interval: Math.ceil(interval), ...summarize(snapshot) }
     const continues =
       last?.verdict === own.verdict && last.interval >= own.interval && isOnSchedule(last, time)
     if (continues && time <= last.end) return
     const content =
-      (look.planned?.length ? undefined : text) ??
-      (await import('./wire/saved-look.ts')).writeSavedLook({ look })
-    const file = { name: nameLook(continues ? last : own, time), bytes: Buffer.byteLength(content) }
+      (snapshot.planned?.length ? undefined : text) ??
+      (await import('./wire/saved-snapshot.ts')).writeSavedSnapshot({ look: snapshot })
+    const file = { name: nameSnapshot(continues ? last : own, time), bytes: Buffer.byteLength(content) }
     // No later run would remove a file whose name it cannot read.
     if (listPeriods([file]).length === 0) throw new RangeError(`${file.name} is not a valid name`)
     if (!(await openStored(clusterFiles.history, file.name, probes).save(content))) return
@@ -78,8 +78,8 @@ export async function recordLook(
  * `status --at` shows one look for a whole period. So the checksum has all that must not differ within it, but no
  * measured value. The configuration stands for the predictions, which would cost too much here.
  */
-function summarize(look: Snapshot): Pick<Heading, 'state' | 'verdict'> {
-  const cluster = makeCluster(look)
+function summarize(snapshot: Snapshot): Pick<Heading, 'state' | 'verdict'> {
+  const cluster = makeCluster(snapshot)
   const { faults } = cluster
   const state = worst(['OK', ...faults.flatMap(({ isPlanned, state }) => (isPlanned ? [] : state))])
   const essence = [

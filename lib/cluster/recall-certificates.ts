@@ -1,14 +1,14 @@
 import type { Probes } from '@lvs/checks/probe'
-import { openOfCluster } from './look/last-known.ts'
+import { openOfCluster } from './collect/last-known.ts'
 import { listCertificates } from './model/certificates.ts'
 import { clusterFiles } from './probe/stored-files.ts'
 import type { ClusterOptions } from './site/options/options.ts'
 import { type Certificate, certificateSchema } from './wire/certificate.ts'
-import type { Snapshot } from './wire/look.ts'
+import type { Snapshot } from './wire/snapshot.ts'
 
 /** Adds the certificates that earlier runs have seen, and stores those of this look for the next one. */
 export async function recallCertificates(
-  look: Snapshot,
+  snapshot: Snapshot,
   options: ClusterOptions,
   probes: Probes,
 ): Promise<Snapshot> {
@@ -18,7 +18,7 @@ export async function recallCertificates(
     probes,
     certificateSchema.array(),
   )
-  const whole: Snapshot = { ...look, lastCertificates: (await file.load()) ?? [] }
+  const whole: Snapshot = { ...snapshot, lastCertificates: (await file.load()) ?? [] }
   await file.save(listCertificates(whole))
   return whole
 }

@@ -1,26 +1,26 @@
 /** Compares each host with its last look, and keeps a journal of the changes. root and the monitoring system share it. */
 
 import { openStored, type Probes } from '@lvs/checks/probe'
+import { type ClusterKey, makeKey } from './collect/last-known.ts'
 import { clusterLimits } from './core/limits.ts'
-import { type ClusterKey, makeKey } from './look/last-known.ts'
 import { type Cluster, keepCluster } from './model/cluster.ts'
 import { listStops } from './model/settings/stops.ts'
 import { clusterFiles } from './probe/stored-files.ts'
 import { readStored } from './wire/fields.ts'
-import type { Snapshot } from './wire/look.ts'
 import { updateName } from './wire/settings/names.ts'
 import { type Change, packChanges, Unpacker } from './wire/settings/pack.ts'
 import { type HostPast, hostPastSchema, maxSections, type Section } from './wire/settings/schema.ts'
+import type { Snapshot } from './wire/snapshot.ts'
 
 /** Adds the past to a look at a whole cluster, and stores this look for the next one. */
 export async function rememberSettings(
-  look: Snapshot,
+  snapshot: Snapshot,
   key: ClusterKey,
   probes: Probes,
   cluster: Cluster,
 ): Promise<Snapshot> {
   const { directors, realServers, began } = cluster
-  const last = look.sightings?.run
+  const last = snapshot.sightings?.run
   const named = new Map(
     [...realServers.filter(({ agent }) => agent.or(undefined) !== undefined), ...directors].map(each => [
       each.name,
@@ -45,22 +45,22 @@ export async function rememberSettings(
     } else if (known !== undefined)
       hosts.push(cluster.findDirector(host) ? known : { ...known, sections: undefined })
   }
-  return hosts.length === 0 ? look : { ...look, past: { hosts, onsets: [] } }
+  return hosts.length === 0 ? snapshot : { ...snapshot, past: { hosts, onsets: [] } }
 }
 
 /** An agent does not know whether its answers of this time have arrived. */
 const lostAnswersMs: number = 3_600_000
 
 /** @param sent what the agents of this host have kept of their last answers */
-export function addOwnPast(look: Snapshot, sent: readonly string[]): Snapshot {
+export function addOwnPast(snapshot: Snapshot, sent: readonly string[]): Snapshot {
   const all: HostPast[] = sent
     .flatMap(text => readStored(hostPastSchema, text) ?? [])
-    .filter(({ host }) => host === look.layout.name)
+    .filter(({ host }) => host === snapshot.layout.name)
     .sort((one, other) => other.since - one.since)
-  const last = all.findLast(({ since }) => since > look.ended - lostAnswersMs) ?? all[0]
-  if (last === undefined) return look
-  const { sections: _, ...past } = continuePast(last.host, markSeen(last, last.since), keepCluster(look))
-  return { ...look, past: { hosts: [past], onsets: [] } }
+  const last = all.findLast(({ since }) => since > snapshot.ended - lostAnswersMs) ?? all[0]
+  if (last === undefined) return snapshot
+  const { sections: _, ...past } = continuePast(last.host, markSeen(last, last.since), keepCluster(snapshot))
+  return { ...snapshot, past: { hosts: [past], onsets: [] } }
 }
 
 function markSeen(past: HostPast, seen: number): HostPast {

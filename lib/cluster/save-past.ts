@@ -1,10 +1,10 @@
 import type { Probes } from '@lvs/checks/probe'
-import type { ClusterKey } from './look/last-known.ts'
-import { openSightings } from './look/sightings.ts'
+import type { ClusterKey } from './collect/last-known.ts'
+import { openSightings } from './collect/sightings.ts'
 import type { Cluster } from './model/cluster.ts'
 import { continueFailovers } from './model/sightings/failovers.ts'
 import { rememberSettings } from './remember-settings.ts'
-import type { Snapshot } from './wire/look.ts'
+import type { Snapshot } from './wire/snapshot.ts'
 
 /** Saves the sightings and the settings for the next run. Returns the snapshot with the changes of the settings. */
 export async function savePast(

@@ -6,10 +6,10 @@ import { listTracked } from '@lvs/checks/simulation'
 import { advise, joinWords, plural, quote, quoteWord } from '@lvs/plugin/text'
 import type { Context } from './agent/run-check.ts'
 import { askReload, askRestart } from './ask-reload.ts'
-import type { AskedCluster } from './look/agents.ts'
-import { askAboutBoot } from './look/boot.ts'
-import { readFiles } from './look/files.ts'
-import { surveyWhole } from './look/whole-cluster.ts'
+import type { AskedCluster } from './collect/agents.ts'
+import { askAboutBoot } from './collect/boot.ts'
+import { readFiles } from './collect/files.ts'
+import { surveyWhole } from './collect/whole-cluster.ts'
 import { assumeHealthyHosts, type Cluster, hasConfiguration, makeCluster } from './model/cluster.ts'
 import type { Director, RealServer } from './model/parts.ts'
 import { addDirectors } from './predict/assess.ts'
@@ -24,7 +24,7 @@ import { predictServerFailure, predictServerStop } from './predict/services/serv
 import { findSubject, listSubjects, type Subject } from './predict/services/subjects.ts'
 import type { ClusterOptions } from './site/options/options.ts'
 import { Refusal } from './site/options/refusal.ts'
-import type { Snapshot } from './wire/look.ts'
+import type { Snapshot } from './wire/snapshot.ts'
 
 /** At most one of the first five is set. Without any, the question is about every single failure. */
 interface Questions {
@@ -64,7 +64,7 @@ export async function askWhatIf(
     return { cluster, predictions: await predict(questions, cluster, {}, context) }
   }
   const { look, found } = await surveyWhole(options, context)
-  const predicted: Predicted = await predictFromLook(questions, look, context, found)
+  const predicted: Predicted = await predictFromSnapshot(questions, look, context, found)
   if (options.site === undefined) refuseMereFiles(options.config, predicted.cluster)
   return predicted
 }
@@ -93,19 +93,19 @@ function refuseMereFiles(words: readonly string[], { directors }: Cluster): void
  * @param found absent for a saved look, whose hosts get no further question
  * @throws Refusal
  */
-export async function predictFromLook(
+export async function predictFromSnapshot(
   questions: Questions,
-  look: Snapshot,
+  snapshot: Snapshot,
   context: Context,
   found?: AskedCluster,
 ): Promise<Predicted> {
-  const cluster = { ...makeCluster(look), isSaved: found === undefined }
+  const cluster = { ...makeCluster(snapshot), isSaved: found === undefined }
   if (cluster.failure !== undefined) throw new Refusal(cluster.failure.text, cluster.failure.actions)
   if (!hasConfiguration(cluster))
     throw new Refusal('this look does not contain the configuration of the directors', [
       fix('Save one on the monitoring host', 'lvs-checks status --site FILE --save look.json'),
     ])
-  return { cluster, predictions: await predict(questions, cluster, { look, found }, context) }
+  return { cluster, predictions: await predict(questions, cluster, { look: snapshot, found }, context) }
 }
 
 async function predict(

@@ -122,7 +122,7 @@ export async function bundleAgent(): Promise<{ readonly text: string; readonly r
     entryPoints: ['scripts/build/agent-main.ts'],
     external: lazyLibraries,
     // The key of the agent does not allow it to ask other hosts.
-    plugins: [substituteImports(file => (file === 'lib/cluster/take-look.ts' ? 'gap' : undefined))],
+    plugins: [substituteImports(file => (file === 'lib/cluster/take-snapshot.ts' ? 'gap' : undefined))],
   })
   // The helpers of esbuild come before the first file.
   let end: number = text.lastIndexOf(asFunction.footer.js)
@@ -157,7 +157,7 @@ const reading: readonly string[] = [
  */
 export const quickScripts = {
   'quick-result': [...reading, 'lib/cluster/relay/gather.ts'],
-  'quick-look': [...reading, 'lib/cluster/take-look.ts', 'lib/cluster/look/generated.ts'],
+  'quick-look': [...reading, 'lib/cluster/take-snapshot.ts', 'lib/cluster/collect/generated.ts'],
 } as const satisfies Record<string, readonly string[]>
 
 export function bundleQuick(name: string, allowed: readonly string[]): Promise<string> {

@@ -6,12 +6,12 @@ import { parts } from '../../lib/checks/registry.ts'
 import { runWhatIf } from '../../lib/cluster/commands/what-if/command.ts'
 import { gatherCluster } from '../../lib/cluster/gather.ts'
 import { clusterOptions } from '../../lib/cluster/site/options/options.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
-import { writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
+import { writeSavedSnapshot } from '../../lib/cluster/wire/saved-snapshot.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { commonOptions } from '../../lib/plugin/options/common.ts'
 import { defaultsOf } from '../../lib/plugin/options/parse.ts'
 import { startDeadline } from '../../lib/plugin/run/clock.ts'
-import { openLook } from '../lab/runner/look-files.ts'
+import { openSnapshot } from '../lab/runner/snapshot-files.ts'
 import { makeTimedStore } from '../support/probes.ts'
 import { simulateClock } from '../support/simulated-clock.ts'
 import { bySweep } from '../support/sweep.ts'
@@ -51,21 +51,21 @@ function makeMonitor(directors: readonly Director[]) {
 }
 
 /** Two runs differ in their times. */
-function stopClock(look: Snapshot): Snapshot {
-  const views = look.views.map(({ clock: _, ...view }) => view)
-  return { ...look, views, began: 0, ended: 0 }
+function stopClock(snapshot: Snapshot): Snapshot {
+  const views = snapshot.views.map(({ clock: _, ...view }) => view)
+  return { ...snapshot, views, began: 0, ended: 0 }
 }
 
 async function expectSameRuns(directors: readonly Director[]): Promise<Views> {
   const { probes, stored, run } = makeMonitor(directors)
-  const look = await run()
+  const snapshot = await run()
   expect(stored.size > 0).toBe(directors.some(({ isSilent }) => !isSilent))
-  const first = new Views(stopClock(look))
+  const first = new Views(stopClock(snapshot))
   expect(listMismatches(first)).toEqual([])
   expect(await listAllWords(new Views(stopClock(await run())))).toEqual(await listAllWords(first))
 
-  const text = writeSavedLook({ look })
-  expect(await listAllWords(new Views(openLook(text)))).toEqual(await listAllWords(new Views(look)))
+  const text = writeSavedSnapshot({ look: snapshot })
+  expect(await listAllWords(new Views(openSnapshot(text)))).toEqual(await listAllWords(new Views(snapshot)))
   const ask = async (own: Probes, ...words: readonly string[]) =>
     (
       await runWhatIf([...words, '-v', '-t', '600'], signal, {

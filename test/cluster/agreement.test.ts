@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest'
 import { nameService } from '../../lib/cluster/model/names.ts'
 import type { Concern } from '../../lib/cluster/model/problem.ts'
 import { type Prediction, stateOf } from '../../lib/cluster/predict/prediction.ts'
-import { writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
-import { openLook } from '../lab/runner/look-files.ts'
+import { writeSavedSnapshot } from '../../lib/cluster/wire/saved-snapshot.ts'
 import { listRecorded, recorded } from '../lab/runner/recorded.ts'
+import { openSnapshot } from '../lab/runner/snapshot-files.ts'
 import { readWallScene } from '../lab/wall/wall.ts'
 import { bySweep, takeSample } from '../support/sweep.ts'
 import { listAllDecisions, listAllWords, listWeaknesses } from './agreement/decisions.ts'
@@ -68,10 +68,10 @@ const generated = [
 })
 const scenes = [
   ...generated,
-  ...Object.entries(readWallScene()).map(([name, look]) => ({
+  ...Object.entries(readWallScene()).map(([name, snapshot]) => ({
     name: `the page: ${name}`,
     truth: undefined,
-    take: async () => look,
+    take: async () => snapshot,
   })),
   ...listRecorded().map(name => ({ name, truth: undefined, take: async () => recorded(name) })),
 ]
@@ -161,7 +161,7 @@ test.each(takeSample(played, 6).map(each => [each.name, each] as const))(
     await expectNoSentenceIsRead(views, deep.has(scene))
     // A recording is a saved look already.
     if (truth === undefined) return
-    const saved = new Views(openLook(writeSavedLook({ look: views.look })))
+    const saved = new Views(openSnapshot(writeSavedSnapshot({ look: views.look })))
     expect.soft(await listAllWords(saved), 'the saved look').toEqual(await listAllWords(views))
   },
 )

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { healthy, reportOf, show, withReports } from './support.ts'
 
 const about = { vips: ['192.0.2.10'], services: ['TCP 192.0.2.10:80'] }
 const claim: string = '/etc/keepalived/keepalived.conf:3:1: no client reaches it'
-const withClaim = (look: Snapshot, host: string, check: string, rule: string): Snapshot =>
-  withReports(look, reportOf({ host, check }, rule, claim, { about }))
+const withClaim = (snapshot: Snapshot, host: string, check: string, rule: string): Snapshot =>
+  withReports(snapshot, reportOf({ host, check }, rule, claim, { about }))
 const unasked: Snapshot = {
   ...healthy,
   reports: healthy.reports.filter(({ check }) => check !== 'check_vip_service'),
@@ -34,10 +34,10 @@ test.each<[string, Snapshot, string, string, string, string]>([
     'risk for the next failover',
   ],
   ['an edited file', unloaded, 'd1', 'check_keepalived_config', 'no-real-servers', 'risk for the next start'],
-])('an answered request outranks %s', (_, look, host, check, rule, words) => {
+])('an answered request outranks %s', (_, snapshot, host, check, rule, words) => {
   const shown = (each: Snapshot): string => show(withClaim(each, host, check, rule)).replace(/\s+/g, ' ')
-  expect(shown(look)).toMatch(new RegExp(words, 'i'))
-  expect(shown({ ...look, reports: unasked.reports })).not.toMatch(new RegExp(words, 'i'))
+  expect(shown(snapshot)).toMatch(new RegExp(words, 'i'))
+  expect(shown({ ...snapshot, reports: unasked.reports })).not.toMatch(new RegExp(words, 'i'))
 })
 
 test('the place of a risk stays out of its sentence', () => {

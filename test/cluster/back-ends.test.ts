@@ -4,14 +4,14 @@ import { parts } from '../../lib/checks/registry.ts'
 import { world } from '../../lib/checks/runtime/real-probes.ts'
 import { runStatus } from '../../lib/cluster/commands/status/command.ts'
 import { runWhatIf } from '../../lib/cluster/commands/what-if/command.ts'
-import { readSavedLook } from '../../lib/cluster/wire/saved-look.ts'
+import { readSavedSnapshot } from '../../lib/cluster/wire/saved-snapshot.ts'
 import { ask } from './pager/support.ts'
 
 /** `status --save` wrote these looks at a pair with a real HAProxy. */
 const pathOf = (name: string) => `${import.meta.dirname}/../fixtures/proxy/look-${name}.json`
 
-function readLook(name: string) {
-  const saved = readSavedLook(readFileSync(pathOf(name), 'utf8'))
+function readSnapshot(name: string) {
+  const saved = readSavedSnapshot(readFileSync(pathOf(name), 'utf8'))
   if (!saved.ok) throw new Error(saved.text)
   return saved.value.look
 }
@@ -30,8 +30,10 @@ test.each([
   ['both-down', [], 'CRITICAL', 'OK'],
   ['both-down', ['--planned', 'app1', '--planned', 'app2'], 'CRITICAL', 'OK'],
 ])('at most one service notifies: %s %j', (name, words, ...states) => {
-  const look = readLook(name)
-  expect(['clients', 'redundancy'].map(about => ask(look, '--about', about, ...words).state)).toEqual(states)
+  const snapshot = readSnapshot(name)
+  expect(['clients', 'redundancy'].map(about => ask(snapshot, '--about', about, ...words).state)).toEqual(
+    states,
+  )
 })
 
 test('the first line names each back end once, for both directors', async () => {

@@ -3,9 +3,9 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
 import { renderStatus } from '../../lib/cluster/commands/status/output/text.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
-import { openLook } from '../lab/runner/look-files.ts'
-import { readLook } from '../lab/runner/recorded.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
+import { readSnapshot } from '../lab/runner/recorded.ts'
+import { openSnapshot } from '../lab/runner/snapshot-files.ts'
 import { bySweep, isSampling, takeSample } from '../support/sweep.ts'
 import { withModel } from './diagnose.ts'
 import { loadRecordings, type Recording } from './laws/support/recordings.ts'
@@ -24,11 +24,11 @@ interface Scene {
   readonly mails: readonly (readonly string[])[]
 }
 
-function print(name: string, look: Snapshot): Scene {
-  const status = makeStatus(look)
+function print(name: string, snapshot: Snapshot): Scene {
+  const status = makeStatus(snapshot)
   const lines: string[] = renderStatus(status, { colour: false, isVerbose: false }).split('\n')
   // The memory takes the line of "checked at". A shared look adds a note.
-  const shared: Snapshot = withModel({ ...look, age: 20 })
+  const shared: Snapshot = withModel({ ...snapshot, age: 20 })
   const mails: string[][] = ['clients', 'redundancy'].map(about => {
     const { state, line, rest } = ask(shared, '--about', about, '--previous', 'HARD,0,OK,OK,OK,')
     return [`${state} - ${line}`, ...rest]
@@ -44,7 +44,7 @@ describe('each recording', () => {
     scenes = takeSample(
       recordings.filter((_, at) => at % bySweep(16, 1) === 0),
       5,
-    ).map(({ name, text }) => print(name, openLook(text)))
+    ).map(({ name, text }) => print(name, openSnapshot(text)))
   }, 1_200_000)
 
   const isOk = ([first = '']: readonly string[]): boolean => /^(?:\S+ is )?OK\b/.test(first)
@@ -105,15 +105,15 @@ describe('each recording', () => {
 })
 
 test('-v and JSON keep what a mail and status omit', () => {
-  const look: Snapshot = recorded('no-master')
-  const askClients = (...words: string[]): string => ask(look, '--about', 'clients', ...words).mail
+  const snapshot: Snapshot = recorded('no-master')
+  const askClients = (...words: string[]): string => ask(snapshot, '--about', 'clients', ...words).mail
 
   expect(askClients()).not.toContain('Find out why it ended')
   expect(askClients('-v')).toContain('Find out why it ended')
   expect(askClients('--output', 'json')).toContain('Find out why it ended')
-  expect(show(look)).toMatch(/^more: use -v/m)
-  expect(show(look)).not.toContain('not checked: the next failover')
-  expect(renderStatus(makeStatus(look), { colour: false, isVerbose: true })).toContain(
+  expect(show(snapshot)).toMatch(/^more: use -v/m)
+  expect(show(snapshot)).not.toContain('not checked: the next failover')
+  expect(renderStatus(makeStatus(snapshot), { colour: false, isVerbose: true })).toContain(
     'not checked: the next failover',
   )
 })
@@ -129,7 +129,7 @@ test.each([
   ['random-changes/nginx/arp-3', 'clients', /ARP of eth0 from on to off/],
   ['random-changes/nat/application', 'clients', /so clients get 502/],
 ])('the mail keeps what the repair needs: %s', (scene, about, expected) => {
-  expect(ask(openLook(readLook(scene)), '--about', about).mail).toMatch(expected)
+  expect(ask(openSnapshot(readSnapshot(scene)), '--about', about).mail).toMatch(expected)
 })
 
 test('a healthy status counts the gaps that it has no room for', () => {
@@ -140,8 +140,8 @@ test('a healthy status counts the gaps that it has no room for', () => {
 })
 
 test('status omits a weakness of UDP if a missing protocol has caused it', () => {
-  const text: string = readLook('random-changes/nat/protocol')
-  const listRemarks = (saved: string): string => makeStatus(openLook(saved)).remarks.join()
+  const text: string = readSnapshot('random-changes/nat/protocol')
+  const listRemarks = (saved: string): string => makeStatus(openSnapshot(saved)).remarks.join()
 
   expect(listRemarks(text)).not.toContain('UDP clients')
   expect(listRemarks(text.replaceAll('"no-protocol"', '"unknown-keyword"'))).toContain('UDP clients')

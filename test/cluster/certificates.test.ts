@@ -4,8 +4,8 @@ import { renderFiles } from '../../lib/cluster/commands/objects/write/render.ts'
 import { recallCertificates } from '../../lib/cluster/recall-certificates.ts'
 import type { ClusterOptions } from '../../lib/cluster/site/options/options.ts'
 import { makePlan } from '../../lib/cluster/site/plan/make-plan.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
-import { readSavedLook, writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
+import { readSavedSnapshot, writeSavedSnapshot } from '../../lib/cluster/wire/saved-snapshot.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { checks, pair, siteOf } from '../support/plan.ts'
 import { makeStore } from '../support/probes.ts'
 import { withCertificates } from './certificates.ts'
@@ -17,12 +17,13 @@ const day = 86_400_000
 const all = (days: number) => ({ vip: days, r1: days, r2: days })
 const outage = { vip: 'refused', r1: 'refused', r2: 'refused' } as const
 
-function tell(look: Snapshot): string {
-  const { state, line } = ask(look, '--certificates', 'only')
+function tell(snapshot: Snapshot): string {
+  const { state, line } = ask(snapshot, '--certificates', 'only')
   return `${state} - ${line}`
 }
 
-const askAbout = (about: string, look: Snapshot) => ask(look, '--about', about, '--certificates', 'ignore')
+const askAbout = (about: string, snapshot: Snapshot) =>
+  ask(snapshot, '--about', about, '--certificates', 'ignore')
 
 /** The directors serve port 443 themselves, and the certificate of the standby has so many days left. */
 function withStandby(days: number, doesHurt = false): Snapshot {
@@ -75,17 +76,20 @@ describe('--certificates only', () => {
   })
 
   test('a saved look has the same answer', () => {
-    const look = withStandby(9.5)
-    const read = readSavedLook(writeSavedLook({ look }))
-    expect(read.ok && tell(read.value.look)).toBe(tell(look))
+    const snapshot = withStandby(9.5)
+    const read = readSavedSnapshot(writeSavedSnapshot({ look: snapshot }))
+    expect(read.ok && tell(read.value.look)).toBe(tell(snapshot))
   })
 
   test('an outage neither begins nor ends the alarm, until the last sight is three days old', async () => {
     const files = new Map<string, string>()
     const probes = { store: makeStore(files) } as Probes
     const options = { site: '/etc/shop.yaml', config: [], 'ssh-option': [] } as unknown as ClusterOptions
-    const run = async (look: Snapshot) => tell(await recallCertificates(look, options, probes))
-    const later = (days: number, look = healthy): Snapshot => ({ ...look, ended: healthy.ended + days * day })
+    const run = async (snapshot: Snapshot) => tell(await recallCertificates(snapshot, options, probes))
+    const later = (days: number, snapshot = healthy): Snapshot => ({
+      ...snapshot,
+      ended: healthy.ended + days * day,
+    })
     await run(withCertificates(all(80.5)))
     expect(await run(withCertificates(outage, later(0.25)))).toMatch(
       /^OK - The check cannot see .* as seen 6 h ago$/,
@@ -107,9 +111,9 @@ describe('--certificates ignore', () => {
     ['all servers', withCertificates(all(3))],
     ['one real server', withCertificates({ ...all(80), r2: 9 })],
     ['the standby', withStandby(9)],
-  ])('Redundancy only reports the certificate of %s without this option', (_, look) => {
-    expect(ask(look, '--about', 'redundancy').state).toBe('WARNING')
-    expect(askAbout('redundancy', look).state).toBe('OK')
+  ])('Redundancy only reports the certificate of %s without this option', (_, snapshot) => {
+    expect(ask(snapshot, '--about', 'redundancy').state).toBe('WARNING')
+    expect(askAbout('redundancy', snapshot).state).toBe('OK')
   })
 
   test('the certificate hides no other fault of the same service', () => {

@@ -1,6 +1,6 @@
 import { failure } from '../../lib/checks/probe/outcome.ts'
 import type { HttpAttempt } from '../../lib/checks/vip-service/facts.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { judgeAll } from './generated/judge.ts'
 import { healthy } from './support.ts'
 
@@ -12,13 +12,13 @@ const addresses = { vip: '192.0.2.10', r1: '192.0.2.21', r2: '192.0.2.22' } as c
 /** The cluster of the lab, with other certificates on port 443. */
 export function withCertificates(
   seen: Readonly<{ vip: Seen; r1?: Seen; r2?: Seen }>,
-  look: Snapshot = healthy,
+  snapshot: Snapshot = healthy,
   ...more: readonly string[]
 ): Snapshot {
   const expiry = (subject: string, daysLeft: number) => ({
     subject,
     daysLeft,
-    validTo: new Date(look.ended + daysLeft * 86_400_000).toISOString(),
+    validTo: new Date(snapshot.ended + daysLeft * 86_400_000).toISOString(),
   })
   const ask = (place: keyof typeof addresses): HttpAttempt[] => {
     const [address, days] = [addresses[place], seen[place]]
@@ -37,5 +37,5 @@ export function withCertificates(
   const call = `check_vip_service -I ${addresses.vip} -H www.example.com -S -C 14,7 --continue-after-certificate`
   const facts = { vip: [...ask('vip'), ...ask('vip')], realServers: [...ask('r1'), ...ask('r2')] }
   const request = { host: addresses.vip, port: 443, words: [...call.split(' '), ...more], facts }
-  return judgeAll({ ...look, reports: [...look.reports.filter(({ port }) => port !== 443), request] })
+  return judgeAll({ ...snapshot, reports: [...snapshot.reports.filter(({ port }) => port !== 443), request] })
 }

@@ -1,7 +1,7 @@
 import { keepCluster, makeCluster } from '../../lib/cluster/model/cluster.ts'
 import type { Explanation } from '../../lib/cluster/tell/explanation.ts'
 import { type Summary, summarizeCluster } from '../../lib/cluster/tell/summary.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 
 /** Returns a copy whose model is built only once, as in a real run. Use it to ask many questions about one snapshot. */
 export function withModel(snapshot: Snapshot): Snapshot {
@@ -12,18 +12,18 @@ export function withModel(snapshot: Snapshot): Snapshot {
 }
 
 /** What `status` tells about a look. */
-export function diagnose(look: Snapshot): Summary {
-  return summarizeCluster(makeCluster(look))
+export function diagnose(snapshot: Snapshot): Summary {
+  return summarizeCluster(makeCluster(snapshot))
 }
 
 /** The same without the predictions, which cost more than the rest. */
-export function diagnoseFaults(look: Snapshot): Summary {
-  return summarizeCluster(makeCluster(look), false)
+export function diagnoseFaults(snapshot: Snapshot): Summary {
+  return summarizeCluster(makeCluster(snapshot), false)
 }
 
 /** The words for each fault that is not planned. */
-export function explainAll(look: Snapshot): Explanation[] {
-  const { causes, explain } = diagnoseFaults(look)
+export function explainAll(snapshot: Snapshot): Explanation[] {
+  const { causes, explain } = diagnoseFaults(snapshot)
   return causes.map(explain)
 }
 
@@ -32,6 +32,6 @@ export function describeWhole({ reason, background }: Explanation): string {
   return [reason[0], ...background.map(({ text }) => text)].join('. ')
 }
 
-export function describeFirst(look: Snapshot): string {
-  return explainAll(look).slice(0, 1).map(describeWhole).join()
+export function describeFirst(snapshot: Snapshot): string {
+  return explainAll(snapshot).slice(0, 1).map(describeWhole).join()
 }

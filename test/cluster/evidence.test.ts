@@ -1,22 +1,22 @@
 import { describe, expect, test } from 'vitest'
 import type { Values } from '../../lib/checks/core/values.ts'
 import { success } from '../../lib/checks/probe/outcome.ts'
-import type { Asking } from '../../lib/cluster/look/agents.ts'
-import { watchNeighbours } from '../../lib/cluster/look/neighbours.ts'
+import type { Asking } from '../../lib/cluster/collect/agents.ts'
+import { watchNeighbours } from '../../lib/cluster/collect/neighbours.ts'
 import { describeCluster } from '../../lib/cluster/site/plan/plan-layout.ts'
 import type { Past, Report, View } from '../../lib/cluster/wire/answer.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { pairRecordings } from '../lab/runner/recorded.ts'
 import { makeManualDeadline } from '../support/deadline.ts'
 import { planOf, siteOf, sourceOf } from '../support/plan.ts'
 import { diagnose, explainAll } from './diagnose.ts'
-import { lookOf } from './model.ts'
+import { snapshotOf } from './model.ts'
 import { ask } from './pager/support.ts'
 import { healthy, recorded, reportOf, withReports, withSilentAgent } from './support.ts'
 
-const listRules = (look: Snapshot): string[] => diagnose(look).causes.map(({ cause }) => cause.rule)
-const readSteps = (look: Snapshot): string =>
-  explainAll(look)
+const listRules = (snapshot: Snapshot): string[] => diagnose(snapshot).causes.map(({ cause }) => cause.rule)
+const readSteps = (snapshot: Snapshot): string =>
+  explainAll(snapshot)
     .flatMap(({ steps }) => steps.map(({ text }) => text))
     .join('\n')
 
@@ -41,7 +41,7 @@ function silentPair(holder: Name, vips = [vip, second], pasts: Partial<Record<Na
     return at === 0 ? silent : { ...silent, state: 'OK', problems: [] }
   })
   const yaml = 'cluster: shop'
-  return lookOf(sources, {
+  return snapshotOf(sources, {
     layout: describeCluster(planOf(sources, yaml), sources, siteOf(yaml)),
     views,
     reports,
@@ -160,8 +160,8 @@ describe('a short split brain, with a router between the monitoring host and the
       ),
       ['realserver-answers'],
     ],
-  ])('is not mentioned if %s', (_, look, rules) => {
-    expect(listRules(look)).toEqual(rules)
+  ])('is not mentioned if %s', (_, snapshot, rules) => {
+    expect(listRules(snapshot)).toEqual(rules)
   })
 })
 
@@ -171,10 +171,10 @@ describe('a sign of life rules out the question whether a host is running', () =
     about: { host: '192.0.2.21' },
   })
   /** The monitoring host reaches this host neither by ping nor by its agent. */
-  const without = (name: string, look: Snapshot): Snapshot => ({
-    ...look,
-    views: look.views.filter(({ host }) => host !== name),
-    reports: look.reports
+  const without = (name: string, snapshot: Snapshot): Snapshot => ({
+    ...snapshot,
+    views: snapshot.views.filter(({ host }) => host !== name),
+    reports: snapshot.reports
       .filter(({ host }) => host !== name)
       .map(each => ({
         ...each,
@@ -215,9 +215,9 @@ describe('a sign of life rules out the question whether a host is running', () =
       withReports(without('d1', healthy), directorDown),
       /d1 is running: its VIP 192.0.2.10 answers/,
     ],
-  ])('if %s', (_, look, expected) => {
-    expect(readSteps(look)).toMatch(expected)
-    expect(readSteps(look)).not.toMatch(asksWhether)
+  ])('if %s', (_, snapshot, expected) => {
+    expect(readSteps(snapshot)).toMatch(expected)
+    expect(readSteps(snapshot)).not.toMatch(asksWhether)
   })
 
   test('but not the table of a director that has yet to notice the failure', () => {
@@ -249,15 +249,15 @@ describe('the standby is the witness if the agent of the MASTER is silent', () =
     ['HAProxy in TCP mode', pairRecordings.open('no-tcp-back-end-left'), 'no-back-end'],
     ['nginx', pairRecordings.open('no-upstream-left'), 'no-back-end'],
   ])('an empty pool of %s is the cause, and no second fault', (_, whole, rule) => {
-    const look = withSilentAgent(whole, 'd1')
-    expect(listRules(look)).toEqual([rule, 'agent-silent'])
-    expect(ask(look, '--about', 'clients').state).toBe('CRITICAL')
-    expect(ask(look, '--about', 'redundancy').line).toMatch(/Another fault: on d1, NRPE gets no results$/)
+    const snapshot = withSilentAgent(whole, 'd1')
+    expect(listRules(snapshot)).toEqual([rule, 'agent-silent'])
+    expect(ask(snapshot, '--about', 'clients').state).toBe('CRITICAL')
+    expect(ask(snapshot, '--about', 'redundancy').line).toMatch(/Another fault: on d1, NRPE gets no results$/)
   })
 
   test('its empty pool alone is no outage', () => {
-    const look = withSilentAgent(pairRecordings.open('standby-not-allowed-by-back-ends'), 'd1')
-    expect(ask(look, '--about', 'clients').state).toBe('OK')
-    expect(ask(look, '--about', 'redundancy').line).toContain('d2 cannot use back ends')
+    const snapshot = withSilentAgent(pairRecordings.open('standby-not-allowed-by-back-ends'), 'd1')
+    expect(ask(snapshot, '--about', 'clients').state).toBe('OK')
+    expect(ask(snapshot, '--about', 'redundancy').line).toContain('d2 cannot use back ends')
   })
 })

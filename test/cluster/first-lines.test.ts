@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
 import { renderStatus } from '../../lib/cluster/commands/status/output/text.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { labRecordings, pairRecordings } from '../lab/runner/recorded.ts'
 import { isHardToRead } from '../support/lines.ts'
 import { isSampling, takeSample } from '../support/sweep.ts'
@@ -12,10 +12,10 @@ import { healthy, recorded } from './support.ts'
 
 /** Computes the answers for a scene once, for all tests of this file. */
 function judgeScene(name: string, recording: Snapshot) {
-  const look: Snapshot = withModel(recording)
-  const summary = makeStatus(look)
-  const answers = ['clients', 'redundancy'].map(about => ask(look, '--about', about))
-  const whole = ask(look)
+  const snapshot: Snapshot = withModel(recording)
+  const summary = makeStatus(snapshot)
+  const answers = ['clients', 'redundancy'].map(about => ask(snapshot, '--about', about))
+  const whole = ask(snapshot)
   return {
     name,
     state: summary.state,

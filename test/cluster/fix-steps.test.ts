@@ -1,11 +1,11 @@
 /** Each of these fixes would not end its fault without the expected step. */
 import { expect, test } from 'vitest'
-import { openLook } from '../lab/runner/look-files.ts'
-import { readLook } from '../lab/runner/recorded.ts'
+import { readSnapshot } from '../lab/runner/recorded.ts'
+import { openSnapshot } from '../lab/runner/snapshot-files.ts'
 import { explainAll } from './diagnose.ts'
 
 function showSteps(name: string): string {
-  const steps = explainAll(openLook(readLook(`random-changes/${name}`)))[0]?.steps ?? []
+  const steps = explainAll(openSnapshot(readSnapshot(`random-changes/${name}`)))[0]?.steps ?? []
   return steps.map(({ label, text }) => `${label}: ${text}`).join('\n')
 }
 

@@ -12,12 +12,12 @@ function listCauses(scenario: string): string[] {
   const full = [{ ...server, key: 'TCP 192.0.2.10:8000', isHashed: false }]
   const view = { facts: { path: { full } }, instances: [] } as unknown as DirectorView
   const found = summarize(group('', judgeFullServices(view)))
-  const look = recorded(scenario)
-  const reports = look.reports.map(each => {
+  const snapshot = recorded(scenario)
+  const reports = snapshot.reports.map(each => {
     if (each.host !== 'd1' || each.target !== '') return each
     return each.check === 'check_lvs_director' ? { ...each, ...found } : { ...each, problems: [] }
   })
-  return new Views({ ...look, reports }).status.causes.map(({ cause }) => `${cause.state} ${cause.rule}`)
+  return new Views({ ...snapshot, reports }).status.causes.map(({ cause }) => `${cause.state} ${cause.rule}`)
 }
 
 test('real servers close to their uthreshold are the cause if only the request through the VIP fails', () => {

@@ -4,7 +4,7 @@ import { summarize } from '../../lib/cluster/agent/summarize.ts'
 import type { RuleId } from '../../lib/cluster/rules/findings.ts'
 import { describeCluster } from '../../lib/cluster/site/plan/plan-layout.ts'
 import type { Report, SentProblem } from '../../lib/cluster/wire/answer.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { shares } from '../checks/ipvs-drift/shares.ts'
 import type { Change } from '../lab/topologies/lvs/changes.ts'
 import { directorConfig } from '../lab/topologies/lvs/config.ts'
@@ -52,9 +52,9 @@ function changeProblems(
   return { ...facts, reports }
 }
 
-const withoutFacts = (look: Snapshot): Snapshot => ({
-  ...look,
-  reports: look.reports.map(({ observed: _, ...each }) => each),
+const withoutFacts = (snapshot: Snapshot): Snapshot => ({
+  ...snapshot,
+  reports: snapshot.reports.map(({ observed: _, ...each }) => each),
 })
 
 const setValues = (values: SentProblem['values']) => (each: SentProblem) => ({

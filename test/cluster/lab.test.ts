@@ -1,7 +1,7 @@
 import { afterAll, describe, expect, test } from 'vitest'
 import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
 import { renderTerminal } from '../../lib/cluster/commands/status/picture/terminal.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { loadScenarios } from '../lab/runner/catalog.ts'
 import { recorded } from '../lab/runner/recorded.ts'
 import { takeSample } from '../support/sweep.ts'

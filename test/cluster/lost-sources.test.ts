@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
-import { writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
-import { openLook } from '../lab/runner/look-files.ts'
+import { writeSavedSnapshot } from '../../lib/cluster/wire/saved-snapshot.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
+import { openSnapshot } from '../lab/runner/snapshot-files.ts'
 import { deafProbes, makeStore } from '../support/probes.ts'
 import { playRun } from './next-run.ts'
 import { Monitor } from './pager/monitor.ts'
@@ -58,7 +58,7 @@ describe('a lost source', () => {
     expect(await watch.see(lost)).toEqual(
       mails(/^Redundancy PROBLEM 1 UNKNOWN: .*log of HAProxy.*permission denied/),
     )
-    const byHand: Snapshot = openLook(writeSavedLook({ look: await watch.call(lost) }))
+    const byHand: Snapshot = openSnapshot(writeSavedSnapshot({ look: await watch.call(lost) }))
     expect(show(byHand)).toMatch(/chmod g\+r \/log.*--forget-sources/s)
     watch.now += 100 * 86_400_000
     await watch.call(lost)

@@ -3,7 +3,7 @@ import { findFirstExpiry } from '../../lib/cluster/commands/status/page/certific
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { listTables, listTakeovers } from '../../lib/cluster/tell/measurements.ts'
 import type { Instance, Past, View } from '../../lib/cluster/wire/answer.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { healthy, recorded } from './support.ts'
 
 const web = 'TCP 192.0.2.10:80'

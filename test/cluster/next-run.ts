@@ -1,10 +1,10 @@
 import type { Probes } from '../../lib/checks/probe/probes.ts'
-import { loadSightings, type SightingOptions } from '../../lib/cluster/look/sightings.ts'
-import { takeOver } from '../../lib/cluster/look/take-over.ts'
+import { loadSightings, type SightingOptions } from '../../lib/cluster/collect/sightings.ts'
+import { takeOver } from '../../lib/cluster/collect/take-over.ts'
 import { keepCluster } from '../../lib/cluster/model/cluster.ts'
 import { savePast } from '../../lib/cluster/save-past.ts'
 import { clusterOptions } from '../../lib/cluster/site/options/options.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { commonOptions } from '../../lib/plugin/options/common.ts'
 import { defaultsOf } from '../../lib/plugin/options/parse.ts'
 

@@ -14,11 +14,11 @@ import { makePlan } from '../../lib/cluster/site/plan/make-plan.ts'
 import { selectOtherServers } from '../../lib/cluster/site/plan/other-servers.ts'
 import type { Description } from '../../lib/cluster/wire/description/description.ts'
 import { readDescription } from '../../lib/cluster/wire/description/read.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import type { Deadline } from '../../lib/plugin/run/deadline.ts'
 import { titles } from '../checks/ipvs-drift/situations.ts'
-import { openLook } from '../lab/runner/look-files.ts'
 import { readRecording } from '../lab/runner/recordings.ts'
+import { openSnapshot } from '../lab/runner/snapshot-files.ts'
 import { makeManualDeadline } from '../support/deadline.ts'
 import { makeStore } from '../support/probes.ts'
 import { Views } from './agreement/views.ts'
@@ -176,7 +176,9 @@ test.each([
   ['port-changed', 'CRITICAL', 'CRITICAL'],
 ])('with real IPVS, the scene %s is %s, and %s for clients', (scene, state, ofClients) => {
   for (const way of ['nrpe', 'ssh'] as const) {
-    const views = new Views(openLook(readRecording(`shapes/keepalived-for-vip/${scene}`).looks[way] ?? ''))
+    const views = new Views(
+      openSnapshot(readRecording(`shapes/keepalived-for-vip/${scene}`).looks[way] ?? ''),
+    )
     expect([views.check().state, views.check('clients').state]).toEqual([state, ofClients])
   }
 })
@@ -185,7 +187,7 @@ test.each([
   ['vip-not-bound', 'WARNING'],
   ['arp-answers', 'CRITICAL'],
 ] as const)('%s on the real server of an unused entry is %s, if its VIP has other clients', (rule, state) => {
-  const look = openLook(readRecording('shapes/keepalived-for-vip/left-over').looks.ssh ?? '')
+  const snapshot = openSnapshot(readRecording('shapes/keepalived-for-vip/left-over').looks.ssh ?? '')
   const problem = {
     rule,
     state: 'CRITICAL' as const,
@@ -194,9 +196,9 @@ test.each([
     about: { vips: ['192.0.2.10'] },
   }
   const reports = [
-    ...look.reports,
+    ...snapshot.reports,
     {
-      host: look.layout.realServers.at(-1)?.name ?? '',
+      host: snapshot.layout.realServers.at(-1)?.name ?? '',
       check: 'check_lvs_realserver',
       target: '',
       state: problem.state,
@@ -204,11 +206,13 @@ test.each([
       metrics: [],
     },
   ]
-  expect(new Views({ ...look, reports }).cluster.problems.find(each => each.rule === rule)?.state).toBe(state)
+  expect(new Views({ ...snapshot, reports }).cluster.problems.find(each => each.rule === rule)?.state).toBe(
+    state,
+  )
 })
 
 describe('what-if, with a table that an unknown program fills', () => {
-  const look = openLook(readRecording('shapes/keepalived-for-vip/healthy').looks.ssh ?? '')
+  const look = openSnapshot(readRecording('shapes/keepalived-for-vip/healthy').looks.ssh ?? '')
   const predict = (changed: Partial<Snapshot>, event: string) =>
     new Views({ ...look, ...changed }).failures.filter(({ condition }) => condition === event).map(stateOf)
 
@@ -269,7 +273,7 @@ describe('what-if, with a table that an unknown program fills', () => {
 })
 
 test('a dead server of a rules file keeps its clients, but that is only advice', () => {
-  const look = openLook(readRecording('shapes/rules-file/healthy').looks.ssh ?? '')
+  const look = openSnapshot(readRecording('shapes/rules-file/healthy').looks.ssh ?? '')
   const predict = (snapshot: Snapshot) =>
     new Views(snapshot).failures.find(({ question }) => question.host === '198.51.100.21')
   expect(predict(look)).toMatchObject({
@@ -338,7 +342,9 @@ describe('a host without keepalived.conf', () => {
 })
 
 test('the step for the retired VIP of an unused entry is its removal', () => {
-  const { status } = new Views(openLook(readRecording('shapes/keepalived-for-vip/left-over').looks.ssh ?? ''))
+  const { status } = new Views(
+    openSnapshot(readRecording('shapes/keepalived-for-vip/left-over').looks.ssh ?? ''),
+  )
   const fault = status.causes.find(({ cause }) => cause.host === '192.0.2.99') ?? expect.fail()
   expect(status.explain(fault).steps[0]?.text).toContain('remove it from the IPVS table')
 })

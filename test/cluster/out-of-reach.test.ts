@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest'
 import type { RuleId } from '../../lib/cluster/rules/findings.ts'
 import { describeCluster } from '../../lib/cluster/site/plan/plan-layout.ts'
 import type { Report, View } from '../../lib/cluster/wire/answer.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { planOf, siteOf, sourceOf } from '../support/plan.ts'
 import { diagnose } from './diagnose.ts'
-import { lookOf } from './model.ts'
+import { snapshotOf } from './model.ts'
 import { reportOf, show } from './support.ts'
 
 const vip = '192.0.2.10'
@@ -38,7 +38,7 @@ interface Situation {
   readonly more?: readonly Report[]
 }
 
-function takeLook(situation: Situation): Snapshot {
+function takeSnapshot(situation: Situation): Snapshot {
   const { method = 'NAT', silence = 'no-reply', heard = [], inUse = servers } = situation
   const { gatewayOn = 'd1', isServed = true, more = [] } = situation
   const sources = makeSources(method)
@@ -75,11 +75,11 @@ function takeLook(situation: Situation): Snapshot {
     ),
     ...more,
   ]
-  return lookOf(sources, { layout: describeCluster(planOf(sources), sources, siteOf()), views, reports })
+  return snapshotOf(sources, { layout: describeCluster(planOf(sources), sources, siteOf()), views, reports })
 }
 
 const listCauses = (situation: Situation): string[] =>
-  diagnose(takeLook(situation)).causes.map(({ cause }) => `${cause.rule} ${cause.host}`)
+  diagnose(takeSnapshot(situation)).causes.map(({ cause }) => `${cause.rule} ${cause.host}`)
 
 const removal = (failure: string, ...realServers: readonly string[]): Report =>
   reportOf({ host: 'd1', check: 'check_ipvs_drift' }, 'real-server-missing', 'removed', {
@@ -90,10 +90,10 @@ const removal = (failure: string, ...realServers: readonly string[]): Report =>
 
 describe('a network that only the directors reach', () => {
   test.each(['no-reply', 'unreachable', 'own-network'])('is not checked after %s', silence => {
-    const look: Snapshot = takeLook({ silence })
-    expect(diagnose(look).state).toBe('OK')
-    expect(show(look)).toContain(`not checked: ping and agent for ${first} and ${second}`)
-    expect(show(look)).toContain(`not checked: ping for ${gateway}`)
+    const snapshot: Snapshot = takeSnapshot({ silence })
+    expect(diagnose(snapshot).state).toBe('OK')
+    expect(show(snapshot)).toContain(`not checked: ping and agent for ${first} and ${second}`)
+    expect(show(snapshot)).toContain(`not checked: ping for ${gateway}`)
   })
 
   test('needs no direct request to a real server', () => {
@@ -120,7 +120,7 @@ describe('a network that only the directors reach', () => {
 
   test('is not the cause of an outage behind NAT, and the steps name the way back', () => {
     expect(listCauses({ isServed: false })).toEqual([`no-answer ${vip}`])
-    expect(show(takeLook({ isServed: false }))).toContain('With NAT, the answers must pass d1')
+    expect(show(takeSnapshot({ isServed: false }))).toContain('With NAT, the answers must pass d1')
   })
 
   test('does not excuse a silent real server whose neighbour answers', () => {
@@ -128,12 +128,12 @@ describe('a network that only the directors reach', () => {
   })
 
   test('excuses a silent real server if the ping of its neighbour has no result', () => {
-    const look: Snapshot = takeLook({})
+    const snapshot: Snapshot = takeSnapshot({})
     const hung = reportOf({ host: second, check: 'check_lvs_realserver' }, 'ping-hung', 'overloaded', {
       state: 'UNKNOWN',
     })
-    const reports: Report[] = [...look.reports.filter(({ host }) => host !== second), hung]
-    expect(diagnose({ ...look, reports }).causes.map(({ cause }) => cause.rule)).toEqual(['ping-hung'])
+    const reports: Report[] = [...snapshot.reports.filter(({ host }) => host !== second), hung]
+    expect(diagnose({ ...snapshot, reports }).causes.map(({ cause }) => cause.rule)).toEqual(['ping-hung'])
   })
 
   test('does not excuse silent real servers with DR if the service fails too', () => {

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Problem } from '../../lib/cluster/model/problem.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { bySweep, takeSample } from '../support/sweep.ts'
 import { diagnose } from './diagnose.ts'
 import {

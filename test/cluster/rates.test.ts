@@ -1,30 +1,31 @@
 /** The limits of the site file, and the numbers in each output. The tests add traffic to recorded looks. */
 import { describe, expect, test } from 'vitest'
+import { placeTrafficSettings } from '../../lib/cluster/collect/traffic-settings.ts'
 import { renderStatusJson } from '../../lib/cluster/commands/status/output/data.ts'
 import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
 import { renderStatus } from '../../lib/cluster/commands/status/output/text.ts'
-import { placeTrafficSettings } from '../../lib/cluster/look/traffic-settings.ts'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { listForecasts } from '../../lib/cluster/predict/outlook/forecasts.ts'
 import { readSite } from '../../lib/cluster/site/file/read-site.ts'
 import { measureTraffic } from '../../lib/cluster/tell/rates.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { tidy } from '../../lib/plugin/output/fold.ts'
 import { makePool } from '../checks/balancers/trees.ts'
 import { renderClusters } from './commands/status/pages.ts'
 import { measured, renderMetrics } from './metrics/scenes.ts'
-import { lookWithTraffic, makeTraffic } from './metrics/traffic.ts'
+import { makeTraffic, snapshotWithTraffic } from './metrics/traffic.ts'
 import { ask } from './pager/support.ts'
 
-const calm: Snapshot = lookWithTraffic({})
-const oneFails: Snapshot = lookWithTraffic({ share: 1 })
-const allFail: Snapshot = lookWithTraffic({ share: 0.1 }, { share: 0.1 })
-const show = (look: Snapshot, isVerbose: boolean = false): string =>
-  renderStatus(makeStatus(look), { colour: false, isVerbose })
-const place = (yaml: string, look: Snapshot = calm) => placeTrafficSettings(readSite(yaml, 'site.yaml'), look)
-const withSite = (look: Snapshot, yaml: string): Snapshot => ({
-  ...look,
-  trafficSettings: place(yaml, look).settings,
+const calm: Snapshot = snapshotWithTraffic({})
+const oneFails: Snapshot = snapshotWithTraffic({ share: 1 })
+const allFail: Snapshot = snapshotWithTraffic({ share: 0.1 }, { share: 0.1 })
+const show = (snapshot: Snapshot, isVerbose: boolean = false): string =>
+  renderStatus(makeStatus(snapshot), { colour: false, isVerbose })
+const place = (yaml: string, snapshot: Snapshot = calm) =>
+  placeTrafficSettings(readSite(yaml, 'site.yaml'), snapshot)
+const withSite = (snapshot: Snapshot, yaml: string): Snapshot => ({
+  ...snapshot,
+  trafficSettings: place(yaml, snapshot).settings,
 })
 
 describe('the site file', () => {
@@ -80,9 +81,9 @@ describe('the site file', () => {
   })
 
   test('a limit below a second notifies too', () => {
-    const look: Snapshot = lookWithTraffic({ ms: 700, steps: 1 }, { ms: 700, steps: 1 })
+    const snapshot: Snapshot = snapshotWithTraffic({ ms: 700, steps: 1 }, { ms: 700, steps: 1 })
     const states = ['', 'traffic: { slow: 500ms }'].map(
-      yaml => ask(withSite(look, yaml), '--about', 'clients').state,
+      yaml => ask(withSite(snapshot, yaml), '--about', 'clients').state,
     )
     expect(states).toEqual(['OK', 'WARNING'])
   })
@@ -122,7 +123,7 @@ describe('the numbers', () => {
     expect(picture).toMatch(/app2 +fails +20 req\/s, 100 % failed, 4 ms +<== CRITICAL/)
     expect(picture).toContain('2 up, but 1 fails')
     expect(picture.split('\n').filter(({ length }) => length > 80)).toEqual([])
-    expect(show(lookWithTraffic({ ms: 4_000 }))).toMatch(/app2 +slow +20 req\/s, 4 s /)
+    expect(show(snapshotWithTraffic({ ms: 4_000 }))).toMatch(/app2 +slow +20 req\/s, 4 s /)
   })
 
   test('come from the real servers of IPVS, and a shared log counts once', () => {
@@ -130,10 +131,10 @@ describe('the numbers', () => {
       host,
       served: [{ keys: ['192.0.2.10:80', '192.0.2.10:443'], traffic: [makeTraffic({ share: at })] }],
     }))
-    const look: Snapshot = { ...measured, views: [...measured.views, ...views] }
-    expect(show(look)).toMatch(/r2 .* fails +100 % failed.*<== CRITICAL/)
-    expect(show(look)).not.toContain('╔')
-    expect(ask(look).output).toContain('request_rate=40;')
+    const snapshot: Snapshot = { ...measured, views: [...measured.views, ...views] }
+    expect(show(snapshot)).toMatch(/r2 .* fails +100 % failed.*<== CRITICAL/)
+    expect(show(snapshot)).not.toContain('╔')
+    expect(ask(snapshot).output).toContain('request_rate=40;')
   })
 
   test('are listed with -v', () => {
@@ -168,9 +169,9 @@ describe('the numbers', () => {
   })
 
   test('a short burst does not change the series of the alerts', () => {
-    const burst: Snapshot = lookWithTraffic({ share: 1, harmed: 3 })
-    const readStates = (look: Snapshot): string[] =>
-      renderMetrics(look).match(
+    const burst: Snapshot = snapshotWithTraffic({ share: 1, harmed: 3 })
+    const readStates = (snapshot: Snapshot): string[] =>
+      renderMetrics(snapshot).match(
         /(?<=^lvs_(?:cluster_clients|cluster_redundancy|service)_state\{.*\} )\d/gm,
       ) ?? []
     expect(makeCluster(burst).problems.map(({ rule }) => rule)).toContain('requests-failing')

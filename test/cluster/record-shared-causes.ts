@@ -2,7 +2,7 @@
 
 import { appendFileSync, writeFileSync } from 'node:fs'
 import { readOptions } from '../../scripts/options.ts'
-import { writeTexts } from '../lab/runner/look-files.ts'
+import { writeTexts } from '../lab/runner/snapshot-files.ts'
 import {
   authority,
   certificateFile,

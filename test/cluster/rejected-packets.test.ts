@@ -14,13 +14,13 @@ import { Views } from './agreement/views.ts'
 function viewRejections(setBy: Bottleneck['setBy']): Views {
   const view = { facts: master(withRejections({ setBy })).local } as DirectorView
   const found = summarize(group('', judgeRejections(view)))
-  const look = recorded('reload')
-  const reports = look.reports.map(each =>
+  const snapshot = recorded('reload')
+  const reports = snapshot.reports.map(each =>
     each.host === 'd1' && each.check === 'check_lvs_director' && each.target === ''
       ? { ...each, ...found }
       : each,
   )
-  return new Views({ ...look, reports })
+  return new Views({ ...snapshot, reports })
 }
 
 test('rejected large packets reach the verdict about clients', () => {

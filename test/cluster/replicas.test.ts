@@ -8,16 +8,16 @@ import type { Standing } from '../../lib/checks/parsers/exchange/standing.ts'
 import { success } from '../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../lib/checks/probe/probes.ts'
 import { check } from '../../lib/cluster/checks/lvs-cluster.ts'
-import { listReplicas } from '../../lib/cluster/look/replicas.ts'
+import { listReplicas } from '../../lib/cluster/collect/replicas.ts'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { predictFailures } from '../../lib/cluster/predict/failures.ts'
 import { stateOf } from '../../lib/cluster/predict/prediction.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { readCall } from '../../lib/plugin/run/call.ts'
 import { examine } from '../../lib/plugin/run/run.ts'
 import { askWhatIf } from '../lab/runner/answers.ts'
-import { openLook } from '../lab/runner/look-files.ts'
-import { readLook } from '../lab/runner/recorded.ts'
+import { readSnapshot } from '../lab/runner/recorded.ts'
+import { openSnapshot } from '../lab/runner/snapshot-files.ts'
 import { makeStore } from '../support/probes.ts'
 import { diagnose } from './diagnose.ts'
 import { balancing, type Director, instance, pair, probesOf, siteFile, vip } from './lvs-failover/cluster.ts'
@@ -38,7 +38,7 @@ const stopped: Replication = { state: 'stopped', reason: 'error' }
 const interrupted: Replication = { state: 'interrupted', reason: 'no link' }
 
 /** @param answers by address. Each other host is a healthy primary. */
-async function takeLook(
+async function takeSnapshot(
   answers: Readonly<Record<string, Standing>>,
   directors: readonly Director[] = onDirectors,
   store = new Map<string, string>(),
@@ -58,10 +58,12 @@ async function takeLook(
   return (await examine(call, new AbortController().signal, { probes, colour: false })).facts as Snapshot
 }
 
-const listRules = (look: Snapshot): string[] => diagnose(look).causes.map(({ cause }) => cause.rule)
+const listRules = (snapshot: Snapshot): string[] => diagnose(snapshot).causes.map(({ cause }) => cause.rule)
 
-function predictDeath(look: Snapshot, host: string): string | undefined {
-  const prediction = predictFailures(makeCluster(look)).find(({ condition }) => condition === `${host} dies`)
+function predictDeath(snapshot: Snapshot, host: string): string | undefined {
+  const prediction = predictFailures(makeCluster(snapshot)).find(
+    ({ condition }) => condition === `${host} dies`,
+  )
   return prediction && stateOf(prediction)
 }
 
@@ -73,23 +75,23 @@ test.each<[string, Replication, string[], string]>([
   ['has just lost its link', interrupted, [], 'UNKNOWN'],
   ['makes its first copy', { state: 'starting' }, [], 'UNKNOWN'],
 ])('the standby %s', async (_, replication, rules, verdict) => {
-  const look: Snapshot = await takeLook({ '192.0.2.2': replica(replication) })
-  expect([listRules(look), predictDeath(look, 'lvs1')]).toEqual([rules, verdict])
+  const snapshot: Snapshot = await takeSnapshot({ '192.0.2.2': replica(replication) })
+  expect([listRules(snapshot), predictDeath(snapshot, 'lvs1')]).toEqual([rules, verdict])
 })
 
 test('the old source of the director with the VIP does not count', async () => {
   const promoted: Standing = primary({ replication: stopped })
-  const look: Snapshot = await takeLook({
+  const snapshot: Snapshot = await takeSnapshot({
     [vip]: promoted,
     '192.0.2.1': promoted,
     '192.0.2.2': replica(follows),
   })
-  expect(listRules(look)).toEqual([])
+  expect(listRules(snapshot)).toEqual([])
 })
 
 test('without a login, the first line shows that the replication is not checked', async () => {
-  const look: Snapshot = await takeLook({ '192.0.2.2': { kind: 'serves' } })
-  expect(diagnose(look)).toMatchObject({
+  const snapshot: Snapshot = await takeSnapshot({ '192.0.2.2': { kind: 'serves' } })
+  expect(diagnose(snapshot)).toMatchObject({
     state: 'OK',
     sentence: expect.stringContaining('the replication of lvs2'),
   })
@@ -98,7 +100,7 @@ test('without a login, the first line shows that the replication is not checked'
 test('an interruption counts once it has lasted, and a later one begins again', async () => {
   const store = new Map<string, string>()
   const ask = async (replication: Replication): Promise<string[]> =>
-    listRules(await takeLook({ '192.0.2.2': replica(replication) }, onDirectors, store))
+    listRules(await takeSnapshot({ '192.0.2.2': replica(replication) }, onDirectors, store))
   expect(await ask(interrupted)).toEqual([])
   for (const [name, text] of store)
     store.set(
@@ -110,9 +112,9 @@ test('an interruption counts once it has lasted, and a later one begins again', 
 })
 
 test('a real server of IPVS is named once', async () => {
-  const look: Snapshot = await takeLook({ '192.0.2.22': replica(stopped) }, pair(balancing()))
-  expect(diagnose(look).sentence).toContain('replica web2 does not replicate')
-  expect(listRules(look)).toEqual(['replica-outdated'])
+  const snapshot: Snapshot = await takeSnapshot({ '192.0.2.22': replica(stopped) }, pair(balancing()))
+  expect(diagnose(snapshot).sentence).toContain('replica web2 does not replicate')
+  expect(listRules(snapshot)).toEqual(['replica-outdated'])
 })
 
 test.each<[string, Condition]>([
@@ -122,22 +124,30 @@ test.each<[string, Condition]>([
   ['clients-wait-for-lock', { waiting: { clients: 3, seconds: 40 } }],
 ])('%s is the only fault', async (rule, condition) => {
   const own: Standing = primary(condition)
-  const look: Snapshot = await takeLook({ [vip]: own, '192.0.2.1': own, '192.0.2.2': replica(follows) })
-  expect(listRules(look)).toEqual([rule])
+  const snapshot: Snapshot = await takeSnapshot({
+    [vip]: own,
+    '192.0.2.1': own,
+    '192.0.2.2': replica(follows),
+  })
+  expect(listRules(snapshot)).toEqual([rule])
 })
 
 test('a stopped standby and the commits that wait for it are one fault', async () => {
   const own: Standing = primary({ stall: { cause: 'replica', clients: 3 } })
-  const look: Snapshot = await takeLook({ [vip]: own, '192.0.2.1': own, '192.0.2.2': replica(stopped) })
-  expect(listRules(look)).toEqual(['replica-outdated'])
-  expect(diagnose(look)).toMatchObject({
+  const snapshot: Snapshot = await takeSnapshot({
+    [vip]: own,
+    '192.0.2.1': own,
+    '192.0.2.2': replica(stopped),
+  })
+  expect(listRules(snapshot)).toEqual(['replica-outdated'])
+  expect(diagnose(snapshot)).toMatchObject({
     state: 'CRITICAL',
     sentence: expect.stringContaining('writes hang'),
   })
-  expect(askPager(look, '--about', 'clients', '--planned', 'lvs2').state).toBe('CRITICAL')
+  expect(askPager(snapshot, '--about', 'clients', '--planned', 'lvs2').state).toBe('CRITICAL')
 })
 
-const recall = (shape: string): Snapshot => openLook(readLook(`booted/${shape}/replication-stopped`))
+const recall = (shape: string): Snapshot => openSnapshot(readSnapshot(`booted/${shape}/replication-stopped`))
 
 test.each([
   ['mariadb-pair', 'db1', 'CRITICAL'],
@@ -147,19 +157,19 @@ test.each([
 })
 
 test('what-if shows that clients get answers after the failover, although with old data', async () => {
-  const look: string = readLook('booted/mariadb-pair/replication-stopped')
+  const look: string = readSnapshot('booted/mariadb-pair/replication-stopped')
   expect(await askWhatIf(look, [])).toMatch(/^db1 dies +not safe .* 3\.6 s$/m)
 })
 
 test('a replica with another address than in the pool is unknown, and not broken', () => {
-  const look: Snapshot = recall('redis-sentinel')
+  const snapshot: Snapshot = recall('redis-sentinel')
   const move = (each: DatabaseResult): DatabaseResult => ({
     ...each,
     replicas: each.replicas?.map(one => ({ ...one, address: '198.51.100.1' })),
   })
-  const reports = look.reports.map(each => ({
+  const reports = snapshot.reports.map(each => ({
     ...each,
     observed: { ...each.observed, databases: each.observed?.databases?.map(move) },
   }))
-  expect(listReplicas({ ...look, reports }).map(({ state }) => state)).toEqual(['unknown', 'unknown'])
+  expect(listReplicas({ ...snapshot, reports }).map(({ state }) => state)).toEqual(['unknown', 'unknown'])
 })

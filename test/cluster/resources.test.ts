@@ -17,7 +17,7 @@ import { toOwnReport } from '../../lib/cluster/agent/summarize.ts'
 import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
 import { parsePeerSegments, parseWritableMounts } from '../../lib/cluster/parsers/host/resources.ts'
 import type { Finding } from '../../lib/cluster/rules/findings.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import type { Segments } from '../../lib/cluster/wire/traffic.ts'
 import { formatHint } from '../../lib/plugin/result/action.ts'
 import { state } from '../../lib/plugin/result/finding.ts'
@@ -294,9 +294,9 @@ SYN-SENT 0 1 192.0.2.2:4000 192.0.2.21:80
     ['the way to many clients', lookWith({ d1: resend(5_000, 500, wide) }), /between d1 and others/],
     ['a way that loses 5 %', lookWith({ d1: resend(5_000, 240, wide) }), /between d1 and others/],
     ['the way of all real servers', lookWith({ r1: lossy, r2: resend(5_000, 450, wide) }), /common way/],
-  ])('show a loss of %s', (_, look, expected) => {
-    expect(makeStatus(look).state).toBe('WARNING')
-    expect(show(look)).toMatch(expected)
+  ])('show a loss of %s', (_, snapshot, expected) => {
+    expect(makeStatus(snapshot).state).toBe('WARNING')
+    expect(show(snapshot)).toMatch(expected)
   })
 
   test.each<[string, Snapshot]>([
@@ -312,8 +312,8 @@ SYN-SENT 0 1 192.0.2.2:4000 192.0.2.21:80
       lookWith({ d1: resend(5_000, 500, wide) }, { outages: [{ service: '', seconds: 20 }] }),
     ],
     ['traffic: off', lookWith({ d1: lossy }, { trafficSettings: [{ isOff: true }] })],
-  ])('stay quiet for %s', (_, look) => {
-    expect(makeStatus(look).state).toBe('OK')
+  ])('stay quiet for %s', (_, snapshot) => {
+    expect(makeStatus(snapshot).state).toBe('OK')
   })
 
   test('only notify if they last', () => {

@@ -1,9 +1,9 @@
 /** What the cluster reports about the logs of real servers. Each test gives some to the recorded cluster of the lab. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import type { Served } from '../../lib/cluster/wire/traffic.ts'
-import { openLook } from '../lab/runner/look-files.ts'
+import { openSnapshot } from '../lab/runner/snapshot-files.ts'
 import { Views } from './agreement/views.ts'
 import { healthy, show } from './support.ts'
 
@@ -14,11 +14,11 @@ function serve(keys: readonly string[], failed: number): Served[] {
 }
 
 function showWith(served: Readonly<Record<string, Served[]>>): string | undefined {
-  const look: Snapshot = {
+  const snapshot: Snapshot = {
     ...healthy,
     views: healthy.views.map(each => ({ ...each, served: served[each.host] })),
   }
-  return show(look).split('\n\n')[0]
+  return show(snapshot).split('\n\n')[0]
 }
 
 const web: string[] = ['192.0.2.10:80']
@@ -68,27 +68,27 @@ test('behind NAT, the port of the real server counts', () => {
 
 describe('one log for two VIPs on different directors', () => {
   // The two real servers have logged 67 and 66 requests of clients in 30 s.
-  const look: Snapshot = openLook(
+  const snapshot: Snapshot = openSnapshot(
     readFileSync(`${import.meta.dirname}/../fixtures/proxy/look-crosswise.json`, 'utf8'),
   )
 
   test('counts once in the sentence and the picture', () => {
-    const { text } = new Views(look)
+    const { text } = new Views(snapshot)
     expect(text).toContain('133 requests in the last 30 s')
     expect(text.match(/rr DR.*/g)).toEqual(['rr DR  4 req/s for 2 services', 'rr DR'])
   })
 
   test.each(['cluster', 'website', 'pool', 'pool_server'])('counts once in the series of each %s', part => {
-    const own = new Views(look).metrics.filter(({ name }) => name === `lvs_${part}_requests_per_second`)
+    const own = new Views(snapshot).metrics.filter(({ name }) => name === `lvs_${part}_requests_per_second`)
     expect(own.reduce((sum, { value }) => sum + value, 0)).toBeCloseTo(133 / 30, 1)
   })
 
   test('has one fault', () => {
-    const views = look.views.map(each => ({
+    const views = snapshot.views.map(each => ({
       ...each,
       served: each.served?.flatMap(({ keys }) => serve(keys, 100)),
     }))
-    const { json, text } = new Views({ ...look, views })
+    const { json, text } = new Views({ ...snapshot, views })
     expect(JSON.parse(json).causes).toHaveLength(1)
     expect(text).toMatch(/for 192.0.2.10:80 and 192.0.2.11:80 have failed.*200 of 400 requests/s)
   })

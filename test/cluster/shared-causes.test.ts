@@ -3,17 +3,17 @@
 import { describe, expect, it } from 'vitest'
 import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { type Memory, readMemory, writeMemory } from '../../lib/cluster/wire/memory.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { showStatus } from '../lab/runner/answers.ts'
-import { openLook, readTexts } from '../lab/runner/look-files.ts'
-import { readLook } from '../lab/runner/recorded.ts'
+import { readSnapshot } from '../lab/runner/recorded.ts'
+import { openSnapshot, readTexts } from '../lab/runner/snapshot-files.ts'
 import { Monitor } from './pager/monitor.ts'
 import { ask } from './pager/support.ts'
 import { editJournals } from './settings/journals.ts'
 
 const texts = readTexts(new URL('../fixtures/saved-looks/shared-causes.txt.zst', import.meta.url))
-const open = (name: string): Snapshot => openLook(texts.get(name) ?? '')
+const open = (name: string): Snapshot => openSnapshot(texts.get(name) ?? '')
 const listKinds = (snapshot: Snapshot) => makeCluster(snapshot).faults.map(({ shared }) => shared?.kind)
 const withoutPast = (snapshot: Snapshot): Snapshot => ({ ...snapshot, past: undefined, sightings: undefined })
 
@@ -41,7 +41,7 @@ describe('pools that fail together', () => {
   })
 
   it('are one fault with IPVS too, together with the lost pings', () => {
-    const snapshot: Snapshot = openLook(readLook('random-changes/dr/output-policy-2'))
+    const snapshot: Snapshot = openSnapshot(readSnapshot('random-changes/dr/output-policy-2'))
     expect(listKinds(snapshot)).toEqual(['all'])
     expect(ask(snapshot, '--about', 'clients').line).toContain(
       'none of their real servers since their packet filter',
@@ -171,7 +171,7 @@ it.each([
   ['random-changes/nat/forwarding', /^fault.*no answer.*200 kbit/m],
   ['random-changes/dr/lb-kind-3', /^(?:fault|fix).*ip_forward/m],
 ])('%s has no false second cause', (name, cause) => {
-  const output: string = showStatus(openLook(readLook(name)))
+  const output: string = showStatus(openSnapshot(readSnapshot(name)))
   expect(output).toContain('fault 2')
   expect(output).not.toMatch(cause)
 })

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { readMemory } from '../../lib/cluster/wire/memory.ts'
 import type { Change } from '../../lib/cluster/wire/settings/pack.ts'
-import { openLook } from '../lab/runner/look-files.ts'
-import { readLook } from '../lab/runner/recorded.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
+import { readSnapshot } from '../lab/runner/recorded.ts'
 import { readRecording } from '../lab/runner/recordings.ts'
+import { openSnapshot } from '../lab/runner/snapshot-files.ts'
 import { ask } from './pager/support.ts'
 import { editJournals } from './settings/journals.ts'
 import { reportOf, withReports } from './support.ts'
 
-const open = (name: string): Snapshot => openLook(readLook(`random-changes/${name}`))
+const open = (name: string): Snapshot => openSnapshot(readSnapshot(`random-changes/${name}`))
 
 /** Without the director that the scene has stopped, and without its harmless edits of the IPVS table. */
 const listCauses = (snapshot: Snapshot) =>
@@ -90,7 +90,7 @@ test('Redundancy keeps the alarm of a fault that another one absorbs', () => {
     const { mail } = ask(snapshot, '--about', 'redundancy', '--previous', 'HARD,0,OK,OK,OK,')
     return [...(readMemory(mail)?.seen.keys() ?? [])].sort()
   }
-  const joined: Snapshot = openLook(
+  const joined: Snapshot = openSnapshot(
     readRecording('random-changes/nat/protocol-3').others?.['before-failover'] ?? '',
   )
   const apart: Snapshot = editJournals(joined, () => [])

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { identifyProblem } from '../../lib/cluster/model/sightings/troubles.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
-import { openLook } from '../lab/runner/look-files.ts'
-import { readLook } from '../lab/runner/recorded.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
+import { readSnapshot } from '../lab/runner/recorded.ts'
+import { openSnapshot } from '../lab/runner/snapshot-files.ts'
 import { Monitor } from './pager/monitor.ts'
 import { ask } from './pager/support.ts'
 
-const open = (name: string): Snapshot => openLook(readLook(`random-changes/${name}`))
+const open = (name: string): Snapshot => openSnapshot(readSnapshot(`random-changes/${name}`))
 const listCauses = (snapshot: Snapshot) =>
   makeCluster(snapshot).faults.flatMap(({ hurtsUsers, cause }) => (hurtsUsers ? cause.rule : []))
 

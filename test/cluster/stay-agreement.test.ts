@@ -9,7 +9,7 @@ import { check } from '../../lib/cluster/checks/lvs-failover.ts'
 import { describeReason } from '../../lib/cluster/commands/status/output/data.ts'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { predictFailure } from '../../lib/cluster/predict/failures.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { formatPhrase } from '../../lib/plugin/result/phrase.ts'
 import { readCall } from '../../lib/plugin/run/call.ts'
 import { examine } from '../../lib/plugin/run/run.ts'
@@ -52,7 +52,7 @@ async function run(directors: readonly Director[]) {
 
 /** The service is dead on lvs1, and its script fails there. */
 async function askStatus(config: Config, standby: Partial<Director>) {
-  const look = (await run(pair(config, { failing: [tracker.name] }, standby))).facts as Snapshot
+  const snapshot = (await run(pair(config, { failing: [tracker.name] }, standby))).facts as Snapshot
   const hurt = { about: { vips: [vip], services: [`TCP ${vip}:80`] }, clients: 'all fail' } as const
   const dead = [
     reportOf({ host: vip, check: 'check_vip_service', port: 80 }, 'refused', 'refused', hurt),
@@ -61,9 +61,9 @@ async function askStatus(config: Config, standby: Partial<Director>) {
       values: { role: 'holder' },
     }),
   ]
-  const reports = [...look.reports.filter(({ host }) => host !== vip), ...dead]
+  const reports = [...snapshot.reports.filter(({ host }) => host !== vip), ...dead]
   const { lines, steps, details } =
-    explainAll({ ...look, reports }).find(each => each.details.stay) ?? expect.fail()
+    explainAll({ ...snapshot, reports }).find(each => each.details.stay) ?? expect.fail()
   const json = details.stay?.reason && describeReason(details.stay.reason)
   return {
     sentence: lines.join('. '),

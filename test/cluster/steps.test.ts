@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest'
 import { keepVips } from '../../lib/checks/advice/lasting.ts'
 import { addLastingSteps, fix, rollOut, runCommand } from '../../lib/checks/core/action.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { diagnose, explainAll } from './diagnose.ts'
 import { healthy, recorded, reportOf, withReports } from './support.ts'
 
-const listSteps = (look: Snapshot) => explainAll(look)[0]?.steps.map(({ label, text }) => `${label}: ${text}`)
+const listSteps = (snapshot: Snapshot) =>
+  explainAll(snapshot)[0]?.steps.map(({ label, text }) => `${label}: ${text}`)
 
 function reportLost(host: string, vip: string) {
   const actions = [...addLastingSteps([keepVips(runCommand(`add ${vip}`))])]

@@ -5,7 +5,7 @@ import { report } from '../../lib/cluster/rules/cluster.ts'
 import type { RuleId } from '../../lib/cluster/rules/findings.ts'
 import { findRule } from '../../lib/cluster/rules/rule-index.ts'
 import type { Report, SentProblem } from '../../lib/cluster/wire/answer.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { recorded } from '../lab/runner/recorded.ts'
 
 export { recorded }
@@ -42,12 +42,12 @@ export function withReports(facts: Snapshot, ...reports: readonly Report[]): Sna
   return { ...facts, reports: [...facts.reports, ...reports] }
 }
 
-export function withSilentAgent(look: Snapshot, host: string): Snapshot {
+export function withSilentAgent(snapshot: Snapshot, host: string): Snapshot {
   const finding = report('agent-silent', 'NRPE gets no results', { values: { reason: 'no answer in time' } })
   const silence: Report = { host, check: 'check_lvs_cluster', target: '', ...summarize(finding) }
   return {
-    ...look,
-    reports: [...look.reports.filter(each => each.host !== host), silence],
-    views: look.views.filter(each => each.host !== host),
+    ...snapshot,
+    reports: [...snapshot.reports.filter(each => each.host !== host), silence],
+    views: snapshot.views.filter(each => each.host !== host),
   }
 }

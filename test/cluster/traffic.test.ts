@@ -8,7 +8,7 @@ import type { Pool, Server } from '../../lib/checks/balancers/tree.ts'
 import { renderStatusJson } from '../../lib/cluster/commands/status/output/data.ts'
 import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
 import { renderStatus } from '../../lib/cluster/commands/status/output/text.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { dead, makePool } from '../checks/balancers/trees.ts'
 import { ask } from './pager/support.ts'
 import { reportOf, withReports } from './support.ts'
@@ -61,24 +61,24 @@ function lookWith(pools: readonly Pool[], more: Partial<Snapshot> = {}, on = 'd1
   return { ...saved.look, views, ...more }
 }
 
-const show = (look: Snapshot) =>
-  renderStatus(makeStatus(look), { colour: false, isVerbose: false }).split('\n\n')[0]
-const stateOf = (look: Snapshot) => makeStatus(look).state
+const show = (snapshot: Snapshot) =>
+  renderStatus(makeStatus(snapshot), { colour: false, isVerbose: false }).split('\n\n')[0]
+const stateOf = (snapshot: Snapshot) => makeStatus(snapshot).state
 
-function withOwnFailure(look: Snapshot, clients: 'all fail' | 'some fail', reason: string): Snapshot {
+function withOwnFailure(snapshot: Snapshot, clients: 'all fail' | 'some fail', reason: string): Snapshot {
   const place = { host: '192.0.2.10', check: 'check_vip_service', port: 80 }
   const values = { reason, symptom: 'it fails', connections: 4 }
   return withReports(
-    look,
+    snapshot,
     reportOf(place, 'connections-failed', '192.0.2.10:80 fails', { clients, values } as never),
   )
 }
 
 describe('one server that fails', () => {
-  const look = lookWith([pool('shop', [well, broken])])
+  const snapshot = lookWith([pool('shop', [well, broken])])
 
   test('is named with its numbers and a fix', () => {
-    expect(show(look)).toMatchInlineSnapshot(`
+    expect(show(snapshot)).toMatchInlineSnapshot(`
       "shop is CRITICAL: 49 % of the requests for shop.example.com have failed in the last minute. shop2 answers 500, although it passes its health check
         shop2: 191 of 193 failed. shop1: 0 of 195
       fix it: shop1 will get twice the load. On d1 and d2, drain shop2 as root: echo 'set server shop/shop2 state drain' | socat - /run/haproxy/admin.sock
@@ -98,11 +98,11 @@ describe('one server that fails', () => {
   })
 
   test('is the same fault if our own request has met it', () => {
-    expect(show(withOwnFailure(look, 'some fail', 'status'))).toBe(show(look))
+    expect(show(withOwnFailure(snapshot, 'some fail', 'status'))).toBe(show(snapshot))
   })
 
   test('does not hide that nobody gets a connection', () => {
-    expect(show(withOwnFailure(look, 'all fail', 'refused'))).toMatch(
+    expect(show(withOwnFailure(snapshot, 'all fail', 'refused'))).toMatch(
       /^\w+ is CRITICAL: clients get no answer/,
     )
   })
@@ -174,20 +174,20 @@ describe('a pool that fails', () => {
 })
 
 describe('a mail', () => {
-  const askService = (look: Snapshot, about: string) =>
-    ask(look, '--about', about, '--previous', 'HARD,1,OK,OK,OK,')
+  const askService = (snapshot: Snapshot, about: string) =>
+    ask(snapshot, '--about', about, '--previous', 'HARD,1,OK,OK,OK,')
 
   test('waits until the harm has lasted, but does not say that clients are served', () => {
-    const look = lookWith([pool('shop', [well, broken])])
-    expect(askService(look, 'clients')).toMatchObject({
+    const snapshot = lookWith([pool('shop', [well, broken])])
+    expect(askService(snapshot, 'clients')).toMatchObject({
       state: 'OK',
       mail: expect.stringMatching(/^The checks see no lasting fault(?!.*served).*\n49 % /),
     })
-    expect(askService(look, 'redundancy')).toMatchObject({
+    expect(askService(snapshot, 'redundancy')).toMatchObject({
       state: 'OK',
       line: 'The checks see no lasting fault',
     })
-    expect(ask(look, '--about', 'clients').state).toBe('CRITICAL')
+    expect(ask(snapshot, '--about', 'clients').state).toBe('CRITICAL')
   })
 
   test('reports no recovery while clients still get errors', () => {
@@ -203,15 +203,15 @@ describe('a mail', () => {
   })
 
   test('comes once, from the service about clients', () => {
-    const look = lookWith([pool('shop', [seen(195, 0, {}, 3), seen(193, 191, {}, 3)])])
-    expect(askService(look, 'clients').mail.split('\n').slice(0, -1).join('\n')).toMatchInlineSnapshot(`
+    const snapshot = lookWith([pool('shop', [seen(195, 0, {}, 3), seen(193, 191, {}, 3)])])
+    expect(askService(snapshot, 'clients').mail.split('\n').slice(0, -1).join('\n')).toMatchInlineSnapshot(`
       "49 % of the requests for shop.example.com have failed in the last minute. shop2 answers 500, although it passes its health check
       shop2: 191 of 193 failed. shop1: 0 of 195
       fix it: shop1 will get twice the load. On d1 and d2, drain shop2 as root. For the command, run on the monitoring host: lvs-checks status --site /etc/lvs-checks/shop.yaml
       also: On shop2, read the log of the application
       more: lvs-checks explain server-outlier"
     `)
-    expect(askService(look, 'redundancy').state).toBe('OK')
+    expect(askService(snapshot, 'redundancy').state).toBe('OK')
   })
 
   test('does not end because our own request has failed in one look', () => {
@@ -223,8 +223,8 @@ describe('a mail', () => {
   })
 
   test('about our own request does not wait', () => {
-    const look = withOwnFailure(lookWith([pool('shop', [well, broken])]), 'some fail', 'status')
-    expect(askService(look, 'clients').state).not.toBe('OK')
+    const snapshot = withOwnFailure(lookWith([pool('shop', [well, broken])]), 'some fail', 'status')
+    expect(askService(snapshot, 'clients').state).not.toBe('OK')
   })
 })
 
@@ -251,9 +251,9 @@ describe('clients that have stopped coming are not called served', () => {
     ['at all', lookWith([stopped]), 'Only'],
     ['to one website', lookWith([pool('shop', [well]), stopped]), 'For blog.example.com, only'],
     ['after a failover', lookWith([stopped], {}, 'd2'), 'Only'],
-  ])('%s', (_, look, only) => {
-    expect(show(look)).toContain(`  ${only} our own requests were seen in the last 20 s, although`)
-    expect(ask(look, '--about', 'clients')).toMatchObject({
+  ])('%s', (_, snapshot, only) => {
+    expect(show(snapshot)).toContain(`  ${only} our own requests were seen in the last 20 s, although`)
+    expect(ask(snapshot, '--about', 'clients')).toMatchObject({
       state: 'OK',
       line: expect.stringMatching(/^Our own requests work/),
     })
@@ -261,8 +261,11 @@ describe('clients that have stopped coming are not called served', () => {
 })
 
 test('a few errors of clients do not hide that our request gets no answer', () => {
-  const look = lookWith([pool('shop', [seen(500, 50), seen(500, 50)])])
-  expect([look, withOwnFailure(look, 'some fail', 'timeout')].map(stateOf)).toEqual(['WARNING', 'CRITICAL'])
+  const snapshot = lookWith([pool('shop', [seen(500, 50), seen(500, 50)])])
+  expect([snapshot, withOwnFailure(snapshot, 'some fail', 'timeout')].map(stateOf)).toEqual([
+    'WARNING',
+    'CRITICAL',
+  ])
 })
 
 test('a wrong route blames the proxy, and not the servers', () => {

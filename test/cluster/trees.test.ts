@@ -6,11 +6,11 @@ import { publishPool } from '../../lib/checks/balancers/program.ts'
 import type { Pool, Server, Tree } from '../../lib/checks/balancers/tree.ts'
 import { parts } from '../../lib/checks/registry.ts'
 import { world } from '../../lib/checks/runtime/real-probes.ts'
+import { recallUsedPools } from '../../lib/cluster/collect/used-pools.ts'
 import { runStatus } from '../../lib/cluster/commands/status/command.ts'
 import { runWhatIf } from '../../lib/cluster/commands/what-if/command.ts'
-import { recallUsedPools } from '../../lib/cluster/look/used-pools.ts'
 import { handoverLine } from '../../lib/cluster/wire/handover.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { dead, follower, leader, makePool, paused } from '../checks/balancers/trees.ts'
 import { makeStore } from '../support/probes.ts'
 import { makeFolder } from '../support/temporary.ts'
@@ -57,8 +57,8 @@ async function run(command: typeof runStatus, look: object, ...words: string[]):
   return (await command(['--from', file, ...words], new AbortController().signal, program)).stdout
 }
 
-const statesOf = (look: Snapshot, ...words: string[]) =>
-  ['clients', 'redundancy'].map(about => ask(look, '--about', about, ...words).state).join()
+const statesOf = (snapshot: Snapshot, ...words: string[]) =>
+  ['clients', 'redundancy'].map(about => ask(snapshot, '--about', about, ...words).state).join()
 
 describe('a website without a usable server', () => {
   test.each([

@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { publishPool } from '../../lib/checks/balancers/program.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { makePool } from '../checks/balancers/trees.ts'
-import { openLook } from '../lab/runner/look-files.ts'
+import { openSnapshot } from '../lab/runner/snapshot-files.ts'
 import { deafProbes, makeStore } from '../support/probes.ts'
 import { Views } from './agreement/views.ts'
 import { playRun } from './next-run.ts'
 
-const pair: Snapshot = openLook(
+const pair: Snapshot = openSnapshot(
   readFileSync(`${import.meta.dirname}/../fixtures/proxy/look-both-up.json`, 'utf8'),
 )
 const service = 'TCP 192.0.2.10:80'

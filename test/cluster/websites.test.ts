@@ -14,11 +14,11 @@ import type { Target } from '../../lib/checks/probe/net/target.ts'
 import { failure, success } from '../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../lib/checks/probe/probes.ts'
 import { world } from '../../lib/checks/runtime/real-probes.ts'
-import { askWebsites } from '../../lib/cluster/look/websites/ask-websites.ts'
+import { askWebsites } from '../../lib/cluster/collect/websites/ask-websites.ts'
 import { siteSchema } from '../../lib/cluster/site/file/site.ts'
 import { handoverLine } from '../../lib/cluster/wire/handover.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
-import { readSavedLook, writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
+import { readSavedSnapshot, writeSavedSnapshot } from '../../lib/cluster/wire/saved-snapshot.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { startDeadline } from '../../lib/plugin/run/clock.ts'
 import { dead, makePool } from '../checks/balancers/trees.ts'
 import { type CertificateRequest, makeIdentity } from '../support/certificate.ts'
@@ -176,16 +176,16 @@ async function start(names: readonly string[] = [shop, blog]) {
   return own
 }
 
-const statesOf = (look: Snapshot, ...words: string[]): string =>
-  ['clients', 'redundancy'].map(about => ask(look, '--about', about, ...words).state).join()
+const statesOf = (snapshot: Snapshot, ...words: string[]): string =>
+  ['clients', 'redundancy'].map(about => ask(snapshot, '--about', about, ...words).state).join()
 
 test('each website is asked at the VIP, and the standby only shows its certificates', async () => {
   const own = await start()
-  const look: Snapshot = await own.look()
+  const snapshot: Snapshot = await own.look()
   expect(own.requests.toSorted()).toEqual([`${blog}/`, `${shop}/`])
   expect(own.targets).toEqual(new Set([vip, standby]))
-  expect(ask(look).line).toContain('2 websites answer')
-  expect(readSavedLook(writeSavedLook({ look }))).toMatchObject({ ok: true })
+  expect(ask(snapshot).line).toContain('2 websites answer')
+  expect(readSavedSnapshot(writeSavedSnapshot({ look: snapshot }))).toMatchObject({ ok: true })
 })
 
 test('a node that takes over asks a failing website at once, although its own last answer was good', async () => {
@@ -193,8 +193,16 @@ test('a node that takes over asks a failing website at once, although its own la
   await second.look(true)
   first.statuses = second.statuses = { [`${shop}/`]: 500 }
   expect(statesOf(await second.look(true))).toBe('OK,OK')
-  const look: Snapshot = { ...(await first.look(true)), sightings: { list: [], terms: { clients: 1 } } }
-  const { output } = ask(look, '--about', 'clients', '--previous', 'HARD,0,OK,OK,OK,', '--handover', 'none')
+  const snapshot: Snapshot = { ...(await first.look(true)), sightings: { list: [], terms: { clients: 1 } } }
+  const { output } = ask(
+    snapshot,
+    '--about',
+    'clients',
+    '--previous',
+    'HARD,0,OK,OK,OK,',
+    '--handover',
+    'none',
+  )
   second.handover = findHandover(output)
   expect(statesOf(await second.look(true))).toBe('CRITICAL,OK')
   expect(second.requests).toContain(`${shop}/`)
@@ -203,15 +211,15 @@ test('a node that takes over asks a failing website at once, although its own la
 test('a failing website is CRITICAL, unless it has a downtime, and ends with its next answer', async () => {
   const own = await start()
   own.statuses = { [`${shop}/`]: 500 }
-  const look: Snapshot = await own.look(true)
-  expect(ask(look, '--about', 'clients').line).toMatch(
+  const snapshot: Snapshot = await own.look(true)
+  expect(ask(snapshot, '--about', 'clients').line).toMatch(
     /^Clients get errors from shop.example.com\. .*status 500/,
   )
-  expect([statesOf(look), statesOf(look, '--planned', shop), statesOf(look, '--planned', blog)]).toEqual([
-    'CRITICAL,OK',
-    'OK,OK',
-    'CRITICAL,OK',
-  ])
+  expect([
+    statesOf(snapshot),
+    statesOf(snapshot, '--planned', shop),
+    statesOf(snapshot, '--planned', blog),
+  ]).toEqual(['CRITICAL,OK', 'OK,OK', 'CRITICAL,OK'])
   own.statuses = {}
   expect(statesOf(await own.look(true))).toBe('OK,OK')
   expect(own.requests).toEqual([`${shop}/`])
@@ -232,10 +240,10 @@ test('a website with more headers than the check reads is not checked, and hides
   const own = await start()
   await own.look()
   own.headers = { padding: 'x'.repeat(70_000) }
-  const look: Snapshot = await own.look()
-  expect(statesOf(look)).toBe('OK,OK')
-  expect(ask(look).line).toContain('2 websites are not checked')
-  expect(look.websites?.unreached).toMatchObject([{ reason: expect.stringContaining('limit of 64 KiB') }])
+  const snapshot: Snapshot = await own.look()
+  expect(statesOf(snapshot)).toBe('OK,OK')
+  expect(ask(snapshot).line).toContain('2 websites are not checked')
+  expect(snapshot.websites?.unreached).toMatchObject([{ reason: expect.stringContaining('limit of 64 KiB') }])
   own.headers = {}
   await own.look()
   Object.assign(own, { headers: { padding: 'x'.repeat(70_000) }, statuses: { [`${shop}/`]: 0 } })
@@ -268,9 +276,9 @@ test.each<[string, Life | undefined, Life | undefined, string]>([
 ])('a certificate that %s', async (_, atVip = usual, onStandby = usual, states) => {
   const own = await start()
   Object.assign(own, { atVip: { [shop]: atVip }, onStandby: { [shop]: onStandby } })
-  const look: Snapshot = await own.look()
-  expect(statesOf(look)).toBe(states)
-  expect(ask(look).line.includes(shop)).toBe(states !== 'OK,OK')
+  const snapshot: Snapshot = await own.look()
+  expect(statesOf(snapshot)).toBe(states)
+  expect(ask(snapshot).line.includes(shop)).toBe(states !== 'OK,OK')
 })
 
 test.each<[string, Life, string]>([
@@ -303,9 +311,9 @@ test('a website that only the standby has is asked if it has worked before', asy
 test('the service Certificates takes over the warning about a website', async () => {
   const own = await start()
   own.atVip = { [shop]: { from: -80, until: 10 } }
-  const look: Snapshot = await own.look()
-  expect(statesOf(look, '--certificates', 'ignore')).toBe('OK,OK')
-  expect(ask(look, '--certificates', 'only')).toMatchObject({
+  const snapshot: Snapshot = await own.look()
+  expect(statesOf(snapshot, '--certificates', 'ignore')).toBe('OK,OK')
+  expect(ask(snapshot, '--certificates', 'only')).toMatchObject({
     state: 'WARNING',
     line: expect.stringContaining(shop),
   })
@@ -357,10 +365,10 @@ test.each<object>([{ reloads: 1 }, { minutes: 11 }])(
   async change => {
     const own = Object.assign(await start(), { statuses: { [`${shop}/`]: 401 } })
     expect(ask(await own.look(true)).line).toContain('2 websites answer')
-    const look: Snapshot = await Object.assign(own, change).look(true)
-    expect([statesOf(look), own.requests]).toEqual(['OK,OK', [`${blog}/`]])
-    expect(ask(look).line).toContain('1 website answers (1 is not checked)')
-    expect(ask(look, '--about', 'clients').line).toContain(`(not checked: ${shop})`)
+    const snapshot: Snapshot = await Object.assign(own, change).look(true)
+    expect([statesOf(snapshot), own.requests]).toEqual(['OK,OK', [`${blog}/`]])
+    expect(ask(snapshot).line).toContain('1 website answers (1 is not checked)')
+    expect(ask(snapshot, '--about', 'clients').line).toContain(`(not checked: ${shop})`)
   },
 )
 
@@ -410,11 +418,11 @@ test('the site file gives one website a URL, and excludes another', async () => 
   const own = await start()
   own.site = { websites: { [shop]: { url: '/health?token=s3cret' }, [blog]: { check: 'none' } } }
   own.statuses = { [`${shop}/health?token=s3cret`]: 404 }
-  const look: Snapshot = await own.look()
+  const snapshot: Snapshot = await own.look()
   expect(own.requests).toEqual([`${shop}/health?token=s3cret`])
-  expect(ask(look)).toMatchObject({ state: 'WARNING', line: expect.stringContaining('404') })
-  expect(look.websites?.skipped).toEqual([{ name: blog, reason: 'excluded' }])
-  expect(JSON.stringify(look)).not.toContain('s3cret')
+  expect(ask(snapshot)).toMatchObject({ state: 'WARNING', line: expect.stringContaining('404') })
+  expect(snapshot.websites?.skipped).toEqual([{ name: blog, reason: 'excluded' }])
+  expect(JSON.stringify(snapshot)).not.toContain('s3cret')
 })
 
 test('a website of the site file needs no proxy', async () => {
@@ -440,7 +448,7 @@ test('an agent cannot put anything else than a name into a request', async () =>
   expect(asked?.visits).toEqual([])
 })
 
-const findFirstStep = (look: Snapshot): string | undefined => explainAll(look)[0]?.steps[0]?.text
+const findFirstStep = (snapshot: Snapshot): string | undefined => explainAll(snapshot)[0]?.steps[0]?.text
 
 test.each([
   ['/certs/shop.pem', '/certs/blog.pem', /^Reload HAProxy on d1 and d2.*shop.pem/],
@@ -464,9 +472,9 @@ test.each([
   own.atVip[shop] = expired
   own.onStandby[shop] = life
   own.minutes = 6
-  const look: Snapshot = await own.look(true)
-  expect(findFirstStep(look)).toMatch(step)
-  expect(JSON.stringify(explainAll(look).map(({ steps }) => steps))).not.toContain('from d1')
+  const snapshot: Snapshot = await own.look(true)
+  expect(findFirstStep(snapshot)).toMatch(step)
+  expect(JSON.stringify(explainAll(snapshot).map(({ steps }) => steps))).not.toContain('from d1')
 })
 
 const tooBig: string = 'upstream sent too big header while reading response header from upstream'

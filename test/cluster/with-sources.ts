@@ -3,11 +3,11 @@ import { readFileSync } from 'node:fs'
 import { publishPool } from '../../lib/checks/balancers/program.ts'
 import type { SourceReport } from '../../lib/checks/balancers/source.ts'
 import { fix } from '../../lib/checks/core/action.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { makePool } from '../checks/balancers/trees.ts'
-import { openLook } from '../lab/runner/look-files.ts'
+import { openSnapshot } from '../lab/runner/snapshot-files.ts'
 
-export const pair: Snapshot = openLook(
+export const pair: Snapshot = openSnapshot(
   readFileSync(`${import.meta.dirname}/../fixtures/proxy/look-both-up.json`, 'utf8'),
 )
 export const services: string[] = ['TCP 192.0.2.10:80', 'TCP 192.0.2.10:443']

@@ -7,16 +7,16 @@ import { runStatus } from '../../lib/cluster/commands/status/command.ts'
 import { runWhatIf } from '../../lib/cluster/commands/what-if/command.ts'
 import { ask } from '../cluster/pager/support.ts'
 import { judgeAgain } from '../lab/runner/answers.ts'
-import { openLook, readTexts } from '../lab/runner/look-files.ts'
-import { readLook } from '../lab/runner/recorded.ts'
+import { readSnapshot } from '../lab/runner/recorded.ts'
 import { readRecording } from '../lab/runner/recordings.ts'
+import { openSnapshot, readTexts } from '../lab/runner/snapshot-files.ts'
 import { makeFolder } from '../support/temporary.ts'
 
 // Each block without a language is the answer to a look at a real cluster. `vitest run test/docs/examples -u` renews them.
 
 const root: string = join(import.meta.dirname, '../..')
 const looks: Map<string, string> = readTexts(new URL('../fixtures/docs/looks.txt.zst', import.meta.url))
-looks.set('database-full', readLook('pairs/postgresql-is-full'))
+looks.set('database-full', readSnapshot('pairs/postgresql-is-full'))
 
 const readHandbook = (scenario: string) => readRecording(`shapes/dr-handbook/${scenario}`)
 looks.set('handbook', readHandbook('healthy').looks.ssh ?? '')
@@ -44,7 +44,7 @@ const typed =
 const mail =
   (look: string, about: string): Example =>
   () =>
-    `${ask(openLook(looks.get(look) ?? ''), '--about', about).line}\n`
+    `${ask(openSnapshot(looks.get(look) ?? ''), '--about', about).line}\n`
 
 /** The command in the first line, and the first line of its result. */
 const checked =

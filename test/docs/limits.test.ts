@@ -99,7 +99,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
   ],
   [
     'saved looks',
-    'cluster/wire/saved-look savedLookLimit',
+    'cluster/wire/saved-look savedSnapshotLimit',
     'cluster/wire/saved-look most',
     'cluster/wire/saved-look maxPairs',
   ],
@@ -146,7 +146,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
   ['connections of IPVS', 'checks/probe/host/ipvs sampleSize'],
   ['lists in a description', ...pick('cluster/wire/description/most-listed maxListed', 0, 1, 2)],
   ['the line for the next node', clusterLimits.handover],
-  ['peers in keepalived.conf', 'cluster/look/survey maxDirectors'],
+  ['peers in keepalived.conf', 'cluster/collect/survey maxDirectors'],
 ])('docs/reference/limits.md states the limits of %s', (title, ...values) => {
   const row = rows.findLast(each => each.startsWith(`| ${title} |`))
   for (const value of values.flatMap(each => (typeof each === 'string' ? findNumbers(each) : each)))

@@ -1,7 +1,7 @@
 /** `npm run record -- examples`: saves the looks from which examples.test.ts makes the examples of the manual. */
 
 import { readOptions } from '../../scripts/options.ts'
-import { writeTexts } from '../lab/runner/look-files.ts'
+import { writeTexts } from '../lab/runner/snapshot-files.ts'
 import type { Host } from '../support/hosts/host.ts'
 import type { BootedHost } from '../support/hosts/systemd.ts'
 import { defaultSystem } from '../support/systems.ts'
@@ -17,7 +17,7 @@ readOptions('npm run record -- examples', {})
 const looks = new Map<string, string>()
 
 /** Returns the first look whose answer begins with these words, and is complete. A guest on a busy machine may answer too late. */
-async function takeLook(monitor: Host, start: string, options: string = ''): Promise<string> {
+async function takeSnapshot(monitor: Host, start: string, options: string = ''): Promise<string> {
   const isComplete = async (): Promise<true | undefined> => {
     const answer: string = await monitor.shell(`lvs-checks status ${options} --save /run/look.json || true`)
     console.log(answer)
@@ -43,19 +43,19 @@ async function recordLvs(): Promise<void> {
   await typeAsAdmin(monitor, printedStep(2, 'nagios4'))
   await monitor.shell(`${nagios.connect}\nsystemctl restart nagios4`)
   console.log((await typeAsAdmin(monitor, printedStep(3, 'setup'))).screen)
-  looks.set('healthy', await takeLook(monitor, 'shop is OK: lvs1'))
+  looks.set('healthy', await takeSnapshot(monitor, 'shop is OK: lvs1'))
 
   await untilLogged(lvs1, 'Removing service', () => web2.shell('systemctl stop nginx'))
-  looks.set('real-server-down', await takeLook(monitor, 'shop is CRITICAL: on web2'))
+  looks.set('real-server-down', await takeSnapshot(monitor, 'shop is CRITICAL: on web2'))
   await web2.shell('systemctl start nginx')
-  await takeLook(monitor, 'shop is OK: lvs1')
+  await takeSnapshot(monitor, 'shop is OK: lvs1')
 
   await lvs2.shell('systemctl stop keepalived')
-  looks.set('standby-stopped', await takeLook(monitor, 'shop is CRITICAL: keepalived on lvs2'))
+  looks.set('standby-stopped', await takeSnapshot(monitor, 'shop is CRITICAL: keepalived on lvs2'))
   await untilLogged(lvs2, 'Entering BACKUP', () => lvs2.shell('systemctl start keepalived'))
 
   await lvs1.shell('systemctl stop keepalived')
-  looks.set('master-stopped', await takeLook(monitor, 'shop is OK: lvs2', '--planned lvs1'))
+  looks.set('master-stopped', await takeSnapshot(monitor, 'shop is OK: lvs2', '--planned lvs1'))
 }
 
 async function recordPair(): Promise<void> {
@@ -71,7 +71,7 @@ async function recordPair(): Promise<void> {
       host.shell(`${addSocket}; ${addWeight}; systemctl reload haproxy keepalived`),
     )
   await untilLogged(lvs1, 'Changing effective priority', () => lvs1.shell('systemctl stop haproxy'))
-  looks.set('vip-stays', await takeLook(monitor, 'shop is CRITICAL: clients get no answer'))
+  looks.set('vip-stays', await takeSnapshot(monitor, 'shop is CRITICAL: clients get no answer'))
 }
 
 await recordLvs()

@@ -1,4 +1,4 @@
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { writeAnswer } from '../../lib/cluster/wire/write-answer.ts'
 import { recorded } from '../lab/runner/recorded.ts'
 

@@ -10,7 +10,7 @@ import type { Finding } from '../../lib/cluster/rules/findings.ts'
 import { clusterOptions } from '../../lib/cluster/site/options/options.ts'
 import { judgeCluster } from '../../lib/cluster/tell/cluster-check.ts'
 import type { History } from '../../lib/cluster/wire/answer.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { commonOptions } from '../../lib/plugin/options/common.ts'
 import { defaultsOf } from '../../lib/plugin/options/parse.ts'
 import { metricsOf } from '../../lib/plugin/result/finding.ts'
@@ -18,8 +18,8 @@ import type { Metric, Unit } from '../../lib/plugin/result/metric.ts'
 import type { Range } from '../../lib/plugin/result/range.ts'
 import { run } from '../../lib/plugin/run/run.ts'
 import { measured, withRareSeries } from '../cluster/metrics/scenes.ts'
-import { openLook } from '../lab/runner/look-files.ts'
-import { listRecorded, readLook, recorded } from '../lab/runner/recorded.ts'
+import { listRecorded, readSnapshot, recorded } from '../lab/runner/recorded.ts'
+import { openSnapshot } from '../lab/runner/snapshot-files.ts'
 import { listKeys } from './keys.ts'
 import { describeLabels } from './labels.ts'
 import { playStoredSnapshots } from './stored/snapshots.ts'
@@ -133,7 +133,7 @@ export function describeStatusJson(status: Status): string[] {
 /** JSON keys, metrics and perfdata labels of `lvs-checks status`, over recorded scenarios. */
 export async function describeStatusOutput(): Promise<string[]> {
   const options = defaultsOf({ ...commonOptions, ...clusterOptions })
-  const scenes = [...listRecorded().map(recorded), ...withRareKeys.map(readLook).map(openLook)]
+  const scenes = [...listRecorded().map(recorded), ...withRareKeys.map(readSnapshot).map(openSnapshot)]
   const others = [...scenes.slice(0, 1).flatMap(addRareFacts), ...(await playStoredSnapshots())]
   const lines = [...scenes, ...others].flatMap(facts => {
     const status = makeStatus(facts, 3600)

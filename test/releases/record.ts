@@ -8,7 +8,7 @@ import { version } from '../../lib/checks/version.ts'
 import { renderUnit } from '../../lib/cluster/commands/door/unit.ts'
 import { formats } from '../../lib/cluster/commands/objects/files.ts'
 import { answerSchema } from '../../lib/cluster/wire/read-answer.ts'
-import { writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
+import { writeSavedSnapshot } from '../../lib/cluster/wire/saved-snapshot.ts'
 import { readOptions } from '../../scripts/options.ts'
 import { describeConfig } from '../cluster/description/support.ts'
 import { recorded } from '../lab/runner/recorded.ts'
@@ -60,7 +60,7 @@ for (const [name, text] of writeAnswers()) writeFileSync(join(folder, 'answers',
 // The hosts of recordStored have no systemd.
 writeFileSync(join(folder, 'stored/director/door.service'), renderUnit('/usr/lib/nagios/plugins/lvs-checks'))
 writeFileSync(join(folder, 'description.json'), describeConfig(directorConfig('d1')))
-writeFileSync(join(folder, 'look.json'), writeSavedLook({ look: recorded('keepalived-killed') }))
+writeFileSync(join(folder, 'look.json'), writeSavedSnapshot({ look: recorded('keepalived-killed') }))
 writeFileSync(
   join(folder, 'answer.schema.json'),
   `${JSON.stringify(z.toJSONSchema(answerSchema, { io: 'input' }))}\n`,

@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { renderStatusJson } from '../../lib/cluster/commands/status/output/data.ts'
 import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { playRun } from '../cluster/next-run.ts'
-import { openLook } from '../lab/runner/look-files.ts'
+import { openSnapshot } from '../lab/runner/snapshot-files.ts'
 import { deafProbes, makeStore } from '../support/probes.ts'
 import { listReleasesSince } from './fixtures.ts'
 import { listKeys } from './keys.ts'
@@ -33,7 +33,7 @@ test('spells, outages and onsets follow an incident as in 0.12.0', async () => {
   })
   const outages: Snapshot['outages'][] = []
   for (const stage of Object.keys(stages)) {
-    const released = openLook(readFileSync(locateStored('0.12.0', 'looks', `${stage}.json`), 'utf8'))
+    const released = openSnapshot(readFileSync(locateStored('0.12.0', 'looks', `${stage}.json`), 'utf8'))
     const taken = { ...released, spells: undefined, outages: undefined, past: undefined }
     const today = printFacts(await playRun(taken, probes))
     expect(select(today), stage).toEqual(select(released))

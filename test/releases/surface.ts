@@ -18,8 +18,8 @@ import { tryScriptOptions } from '../../lib/cluster/commands/try-script/options.
 import { whatIfOptions } from '../../lib/cluster/commands/what-if/options.ts'
 import { siteSchema } from '../../lib/cluster/site/file/site.ts'
 import { statusOptions } from '../../lib/cluster/site/options/options.ts'
-import { lookSchema } from '../../lib/cluster/wire/look.ts'
 import { answerSchema } from '../../lib/cluster/wire/read-answer.ts'
+import { snapshotSchema } from '../../lib/cluster/wire/snapshot.ts'
 import type { Table } from '../../lib/plugin/options/option.ts'
 import { exitCodes } from '../../lib/plugin/result/state.ts'
 import { renderClassicCluster } from '../../scripts/generate/example-cluster.ts'
@@ -79,7 +79,7 @@ export async function renderSurface(): Promise<string> {
     ...(await describeCheckOutput()),
     ...(await describeStatusOutput()),
     // No scene has every optional key of a snapshot.
-    ...keysOf(lookSchema).flatMap(key => (key.includes(' takes ') ? [] : `json status: facts.${key}`)),
+    ...keysOf(snapshotSchema).flatMap(key => (key.includes(' takes ') ? [] : `json status: facts.${key}`)),
     ...(await describeWhatIfOutput()),
     ...describeServeOutput(),
     ...keysOf(siteSchema).map(key => `site ${key}`),

@@ -5,9 +5,9 @@ import { renderFacts, storeGap } from '@lvs/plugin/runner'
 import { splitWords } from '@lvs/plugin/text'
 import { agentCommands } from '#site/options/agent-commands.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
-import type { Snapshot } from '#wire/look.ts'
 import { type Output, versionCall } from '#wire/outputs.ts'
 import type { Section } from '#wire/settings/schema.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import { addAnswers, addSettings, type MoreAnswers, writeAnswer } from '#wire/write-answer.ts'
 import { readAgentCalls, readNrpe } from './nrpe-calls.ts'
 import { gatherOwnHost, headStart } from './own-host.ts'
@@ -46,13 +46,13 @@ export async function answerAll(options: ClusterOptions, caller: Context): Promi
   const more = calls.map(call =>
     waitAtMost(secondsLeft(deadline) * 1000 + 100, answer(call)).catch(() => ({})),
   )
-  const [look, ...added] = await Promise.all([running, ...more])
+  const [snapshot, ...added] = await Promise.all([running, ...more])
   const all: MoreAnswers = Object.assign({}, ...added, { outputs: renderFacts(outputs) })
   const sections: Section[] = await watch.finish()
-  await keepSent(look.layout.name, look.began, sections, own)
+  await keepSent(snapshot.layout.name, snapshot.began, sections, own)
   const reserved: number = isNrpe ? JSON.stringify([all, sections]).length : 0
-  const sent: string = addAnswers(writeAnswer(addStoreGap(look, gaps), reserved), all, isNrpe)
-  return { ...look, description: addSettings(sent, sections, isNrpe) }
+  const sent: string = addAnswers(writeAnswer(addStoreGap(snapshot, gaps), reserved), all, isNrpe)
+  return { ...snapshot, description: addSettings(sent, sections, isNrpe) }
 }
 
 /** The agent also saves files outside of its checks, but only the report of a check can carry a gap. */

@@ -18,7 +18,7 @@ import {
 import { quote } from '@lvs/plugin/text'
 import { report } from '#rules/cluster.ts'
 import type { Report } from '#wire/answer.ts'
-import type { Snapshot } from '#wire/look.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import { summarizeCertificates } from './certificates.ts'
 import { summarize } from './summarize.ts'
 

@@ -13,7 +13,7 @@ import { formatHint, formatPhrase, say, shorten } from '@lvs/plugin/text'
 import { observedIn } from '#core/observed.ts'
 import type { Finding } from '#rules/findings.ts'
 import type { Report, SentProblem } from '#wire/answer.ts'
-import type { Snapshot } from '#wire/look.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 
 const maxProblems = 50
 const maxMentions = 200

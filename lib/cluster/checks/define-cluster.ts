@@ -14,8 +14,8 @@ import type { judgeCluster } from '#tell/cluster-check.ts'
 import { listClusterLabels } from '#tell/labels.ts'
 import { judgeOverload } from '#tell/pager/hold.ts'
 import { judgeNumbered } from '#tell/pager/numbered.ts'
-import type { Snapshot } from '#wire/look.ts'
 import { withMemory } from '#wire/memory.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import { writeAnswer } from '#wire/write-answer.ts'
 
 /** The large parts of check_lvs_cluster. A smaller script of the binary loads them later, or lacks them. */
@@ -46,20 +46,23 @@ export const defineClusterCheck = (code: ClusterCode): Check =>
         gather: async (options, probes, deadline) => {
           const { gatherCluster } = await import('#gather.ts')
           const memory: string | undefined = await recallMemory(options, probes)
-          const look: Snapshot = await gatherCluster(parts, withMemory(options, memory), probes, deadline)
-          return memory === undefined ? look : { ...look, memory }
+          const snapshot: Snapshot = await gatherCluster(parts, withMemory(options, memory), probes, deadline)
+          return memory === undefined ? snapshot : { ...snapshot, memory }
         },
         isLight: ({ alarm }) => alarm !== undefined,
         // Without its look, a dozen other services ask for themselves, and the queue only grows.
         isUrgent: ({ about }) => about === 'clients',
-        judge: (look, given) => {
-          const options = withMemory(given, look.memory)
+        judge: (snapshot, given) => {
+          const options = withMemory(given, snapshot.memory)
           const { alarm, previous, state, certificates } = options
           if (alarm !== undefined && previous !== undefined) return judgeNumbered(alarm, previous)
           // The caller of --with only reads the answer, so a diagnosis would cost each director time in vain.
-          if (options.agent && options.with.length > 0) return judgeReports(look)
+          if (options.agent && options.with.length > 0) return judgeReports(snapshot)
           const states = new Map(state.map(each => [each.rule, each.state]))
-          const cluster = code.makeCluster(certificates === 'ignore' ? ignoreExpiring(look) : look, states)
+          const cluster = code.makeCluster(
+            certificates === 'ignore' ? ignoreExpiring(snapshot) : snapshot,
+            states,
+          )
           return certificates === 'only' ? judgeCertificates(cluster) : code.judgeCluster(cluster, options)
         },
         listLabels: listClusterLabels,

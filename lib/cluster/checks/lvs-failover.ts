@@ -25,7 +25,7 @@ export const check: Check = defineCheck({
       idle: failoverIdle,
       gather: async (...given) => (await import('#gather.ts')).gatherFailover(parts, ...given),
       listLabels: listFailoverLabels,
-      judge: look => judgeFailover(makeCluster(look)),
+      judge: snapshot => judgeFailover(makeCluster(snapshot)),
     }),
   ],
 })

@@ -4,7 +4,7 @@ import { AddressIndex } from '#site/plan/address-index.ts'
 import type { Report } from '#wire/answer.ts'
 import type { Certificate, Chain } from '#wire/certificate.ts'
 import type { VirtualService } from '#wire/layout.ts'
-import type { DirectAnswer, Snapshot } from '#wire/look.ts'
+import type { DirectAnswer, Snapshot } from '#wire/snapshot.ts'
 import { findLimits, isExpiring } from '#wire/website-answers.ts'
 
 /** So long, a certificate that cannot be seen still counts. An outage must not end its alarm, but somebody may renew it unseen. */

@@ -1,4 +1,4 @@
-import type { Snapshot } from '#wire/look.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import type { Evidence } from './evidence/evidence.ts'
 import type { FloatingRole } from './normalize/floating-roles.ts'
 import type { Parts } from './parts.ts'

@@ -5,7 +5,7 @@ import { joinObserved } from '#core/observed.ts'
 import { undescribed } from '#site/file/directors.ts'
 import type { Instance, Report, View } from '#wire/answer.ts'
 import type { NamedHost } from '#wire/layout.ts'
-import type { Snapshot, Source } from '#wire/look.ts'
+import type { Snapshot, Source } from '#wire/snapshot.ts'
 import { listDrops } from './filtered-adverts.ts'
 import {
   type Director,

@@ -5,7 +5,7 @@ import type { DescribedInstance, DescribedModel } from '@lvs/checks/parsers'
 import type { Tracked } from '@lvs/checks/simulation'
 import { namesOf } from '#core/lists.ts'
 import type { Instance } from '#wire/answer.ts'
-import type { Snapshot } from '#wire/look.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import { listInstanceVips } from './filtered-adverts.ts'
 import type { Director, LeaderCandidate, Leadership } from './parts.ts'
 

@@ -15,8 +15,8 @@ import type {
   NamedHost,
   VirtualService,
 } from '#wire/layout.ts'
-import type { DirectAnswer, Origin, Source } from '#wire/look.ts'
 import type { Replica } from '#wire/replication.ts'
+import type { DirectAnswer, Origin, Source } from '#wire/snapshot.ts'
 
 /** Something that a run may have seen. Nobody gets the value without saying what holds if it is unknown. */
 export class Observation<Value = boolean> {

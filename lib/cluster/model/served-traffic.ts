@@ -2,7 +2,7 @@
 import { joinTraffic, type Server, splitAddress, type Traffic } from '@lvs/checks/balancers'
 import { formatEndpoint } from '@lvs/checks/core'
 import type { VirtualService } from '#wire/layout.ts'
-import type { Snapshot } from '#wire/look.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import type { Served } from '#wire/traffic.ts'
 import type { OwnTree } from './parts.ts'
 

@@ -3,7 +3,7 @@ import { namesOf } from '#core/lists.ts'
 import type { View } from '#wire/answer.ts'
 import { listSightings, type Sighting } from '#wire/floating.ts'
 import type { Layout } from '#wire/layout.ts'
-import type { Snapshot } from '#wire/look.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import { observeUp } from './hosts.ts'
 import { Observation, type Parts, type Vip } from './parts.ts'
 

@@ -1,7 +1,7 @@
 import type { Probes } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { defaultsOf } from '@lvs/plugin/runner'
-import { type AnswerReader, callAgent } from '#look/transport.ts'
+import { type AnswerReader, callAgent } from '#collect/transport.ts'
 import { addTransport, readSiteFile } from '#site/file/read-cluster.ts'
 import { emptySite, type Site } from '#site/file/site.ts'
 import { addSiteOptions } from '#site/file/site-options.ts'

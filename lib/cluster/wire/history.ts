@@ -28,7 +28,7 @@ export interface Heading {
   readonly verdict: string
 }
 
-interface StoredLook {
+interface StoredSnapshot {
   readonly name: string
   readonly bytes: number
 }
@@ -37,10 +37,10 @@ interface StoredLook {
 export interface Period extends Heading {
   readonly end: number
   /** Oldest first. */
-  readonly looks: readonly (StoredLook & { readonly time: number })[]
+  readonly looks: readonly (StoredSnapshot & { readonly time: number })[]
 }
 
-export function nameLook(heading: Heading, time: number): string {
+export function nameSnapshot(heading: Heading, time: number): string {
   const { key, recorder, number, start, interval, state, verdict } = heading
   return [key, recorder, number, start, interval, state, verdict, time, 'json'].join('.')
 }
@@ -49,7 +49,7 @@ const pattern: RegExp =
   /^([\w.-]{1,120})\.(check|status)\.(\d{1,15})\.(\d{1,13})\.(\d{1,7})\.(OK|PLANNED|WARNING|CRITICAL|UNKNOWN)\.([\da-f]{1,8})\.(\d{1,13})\.json$/
 
 /** The periods in the order in which they were recorded. It ignores other files. */
-export function listPeriods(files: readonly StoredLook[]): Period[] {
+export function listPeriods(files: readonly StoredSnapshot[]): Period[] {
   const periods = new Map<string, Heading & { end: number; looks: Period['looks'][number][] }>()
   for (const file of files) {
     const [, key, recorder, number, first, interval, state, verdict = '', own] = pattern.exec(file.name) ?? []

@@ -1,9 +1,9 @@
 /** 0.12.0 kept spells, onsets and outages apart, in its store and in its snapshots. */
 import { uniqueBy } from '@lvs/checks/core'
-import type { Snapshot } from './look.ts'
 import type { SettingsPast } from './settings/schema.ts'
 import { identifySighting, measureSince } from './sighting-times.ts'
 import type { Sighting } from './sightings.ts'
+import type { Snapshot } from './snapshot.ts'
 
 /** The spells and the onsets of such a snapshot already include its own run. */
 export function readOlderSightings({ spells = [], past, outages = [], ended }: Snapshot): Sighting[] {

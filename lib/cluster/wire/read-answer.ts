@@ -3,10 +3,10 @@ import type { Failure } from '@lvs/checks/probe'
 import * as z from 'zod'
 import { sentReport, sentView } from './answer.ts'
 import { explainExcess, readEnvelope } from './envelope.ts'
-import { lookSchema } from './look.ts'
 import { admitOlder, isOlder } from './older-text.ts'
+import { snapshotSchema } from './snapshot.ts'
 
-export const answerSchema = lookSchema.pick({ problem: true, began: true, ended: true }).extend({
+export const answerSchema = snapshotSchema.pick({ problem: true, began: true, ended: true }).extend({
   reports: z.array(sentReport).max(2_000),
   view: sentView.optional(),
 })

@@ -2,9 +2,9 @@
 
 import { maxPastSeconds } from '@lvs/checks/balancers'
 import { clusterFiles } from '#probe/stored-files.ts'
-import type { Snapshot } from './look.ts'
 import type { Replica } from './replication.ts'
 import type { Seen, Sighting } from './sightings.ts'
+import type { Snapshot } from './snapshot.ts'
 
 const minuteMs: number = 60_000
 

@@ -15,10 +15,10 @@ import { formatSize } from '@lvs/plugin/text'
 import type { ServerTraffic } from '#balancers/traffic/select.ts'
 import { clusterLimits } from '#core/limits.ts'
 import type { View } from './answer.ts'
-import type { Snapshot } from './look.ts'
 import { keepOlderSubject } from './older-gaps.ts'
 import { moveRedirections } from './redirections.ts'
 import type { Section } from './settings/schema.ts'
+import type { Snapshot } from './snapshot.ts'
 
 /** The notes in a History that show whether keepalived runs. Agents send these words, so they must not change. */
 export const logNotes = {

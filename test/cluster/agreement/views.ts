@@ -18,8 +18,8 @@ import { judgeFailover } from '../../../lib/cluster/tell/failover-check.ts'
 import type { ClusterSample } from '../../../lib/cluster/tell/metrics/families.ts'
 import { listClusterSamples } from '../../../lib/cluster/tell/metrics/samples.ts'
 import { judgeQuestion } from '../../../lib/cluster/tell/pager/judge.ts'
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { readMemory } from '../../../lib/cluster/wire/memory.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { commonOptions } from '../../../lib/plugin/options/common.ts'
 import { defaultsOf } from '../../../lib/plugin/options/parse.ts'
 import type { Deadline } from '../../../lib/plugin/run/deadline.ts'
@@ -39,9 +39,9 @@ export class Views {
   readonly cluster: Cluster
   readonly #known = new Map<string, unknown>()
 
-  constructor(look: Snapshot) {
-    this.look = look
-    this.status = makeStatus(look, 3_600)
+  constructor(snapshot: Snapshot) {
+    this.look = snapshot
+    this.status = makeStatus(snapshot, 3_600)
     this.cluster = this.status.cluster
   }
 

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import { runDiff } from '../../../lib/cluster/commands/diff/command.ts'
-import { writeSavedLook } from '../../../lib/cluster/wire/saved-look.ts'
+import { writeSavedSnapshot } from '../../../lib/cluster/wire/saved-snapshot.ts'
 import { deafProbes } from '../../support/probes.ts'
 import { Monitor, section } from '../settings/support.ts'
 import { healthy } from '../support.ts'
 
 const monitor = new Monitor()
 const tuned = [section('sysctl', { 'net.a': '2\x1b' })]
-const looks = new Map([
+const snapshots = new Map([
   ['old', healthy],
   ['equal', await monitor.look('reload')],
   ['tuned', await monitor.look('reload', { d2: tuned, r2: tuned })],
@@ -21,7 +21,7 @@ const looks = new Map([
 
 function diff(words: string) {
   const readFile = async (name: string) =>
-    success(Buffer.from(writeSavedLook({ look: looks.get(name) ?? healthy })))
+    success(Buffer.from(writeSavedSnapshot({ look: snapshots.get(name) ?? healthy })))
   const probes = { ...deafProbes, readFile, listFolder: async () => failure('missing', '') }
   return runDiff(words.split(' '), new AbortController().signal, { probes, checks: {}, siteFolder: '/none' })
 }

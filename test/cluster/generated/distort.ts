@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import type { Summary } from '../../../lib/cluster/tell/summary.ts'
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { logNotes } from '../../../lib/cluster/wire/write-answer.ts'
 
 /** All that the diagnosis has decided, without a sentence. */
@@ -28,7 +28,7 @@ const sentences: ReadonlySet<string> = new Set(
 const quoting: readonly unknown[] = ['agent-silent', 'not-checked', 'description-missing']
 
 /** The same look, but each sentence is other nonsense. An agent before 0.10.0 sends only sentences, so these stay. */
-export function garble(look: Snapshot): Snapshot {
+export function garble(snapshot: Snapshot): Snapshot {
   let turn = 0
   const next = () => `${nonsense[turn++ % nonsense.length]} ${turn}`
   const messages = new Map<unknown, string>()
@@ -48,7 +48,7 @@ export function garble(look: Snapshot): Snapshot {
     const message = quoting.includes(copy.rule) ? messages.getOrInsertComputed(reason, next) : reason
     return { ...copy, phrase: undefined, mentions: [], values: { ...values, reason: message } }
   }
-  return visit(look, '') as Snapshot
+  return visit(snapshot, '') as Snapshot
 }
 
 /** The same answers in another order. */

@@ -2,7 +2,7 @@
 
 import type { Traffic } from '../../../lib/checks/balancers/traffic/traffic.ts'
 import { findRule } from '../../../lib/cluster/rules/rule-index.ts'
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { type Alarm, addAlarm, listAlarms } from './support/alarms.ts'
 import type { Context, Law, Trial } from './support/law.ts'
 import { isAlarm, Output, readMail } from './support/output.ts'

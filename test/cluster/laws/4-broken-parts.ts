@@ -3,7 +3,7 @@
 import type { About } from '../../../lib/checks/core/finding.ts'
 import { type Prediction, stateOf } from '../../../lib/cluster/predict/prediction.ts'
 import type { RuleId } from '../../../lib/cluster/rules/findings.ts'
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import type { Law, Trial } from './support/law.ts'
 import { isAlarm, type JsonProblem, Output } from './support/output.ts'
 import { addProblem, findReport, listHolders, makeProblem, replaceKey } from './support/snapshots.ts'

@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { evaluate, rules } from '../../../lib/cluster/model/evaluate/rules.ts'
 import { normalize } from '../../../lib/cluster/model/normalize/normalize.ts'
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { compareDecisions } from './support/decisions.ts'
 import type { Dice } from './support/dice.ts'
 import type { Law, Trial } from './support/law.ts'

@@ -1,8 +1,8 @@
 /** No decision reads a sentence of an agent, so a later version can change each one. */
 
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { readMemory } from '../../../lib/cluster/wire/memory.ts'
 import { upgradeReport } from '../../../lib/cluster/wire/older-facts.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { compareDecisions } from './support/decisions.ts'
 import type { Law } from './support/law.ts'
 import { Output } from './support/output.ts'

@@ -1,5 +1,5 @@
 import { check } from '../../../lib/cluster/checks/lvs-cluster.ts'
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { readCall } from '../../../lib/plugin/run/call.ts'
 import { examine } from '../../../lib/plugin/run/run.ts'
 import { type Director, probesOf, siteFile } from './cluster.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { makeStatus } from '../../../lib/cluster/commands/status/output/status.ts'
 import { withoutSecrets } from '../../../lib/cluster/parsers/keepalived/without-secrets.ts'
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { modelOf } from '../description/support.ts'
 import { Monitor } from '../pager/monitor.ts'
 import { ask } from '../pager/support.ts'

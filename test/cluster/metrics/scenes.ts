@@ -1,8 +1,8 @@
 /** The recordings of the lab, with what only a privileged agent of today sends. */
 
+import { chooseSource } from '../../../lib/cluster/collect/choose-source.ts'
 import { renderStatusMetrics } from '../../../lib/cluster/commands/status/output/data.ts'
 import { makeStatus } from '../../../lib/cluster/commands/status/output/status.ts'
-import { chooseSource } from '../../../lib/cluster/look/choose-source.ts'
 import { undescribed } from '../../../lib/cluster/site/file/directors.ts'
 import { emptySite } from '../../../lib/cluster/site/file/site.ts'
 import { emptyLayout } from '../../../lib/cluster/site/plan/layout.ts'
@@ -10,13 +10,13 @@ import { makePlan } from '../../../lib/cluster/site/plan/make-plan.ts'
 import { describeCluster } from '../../../lib/cluster/site/plan/plan-layout.ts'
 import type { Instance, TrackerState, View } from '../../../lib/cluster/wire/answer.ts'
 import { readDescription } from '../../../lib/cluster/wire/description/read.ts'
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { withCertificates } from '../certificates.ts'
 import { describeConfig } from '../description/support.ts'
 import { tracking, vip } from '../lvs-failover/cluster.ts'
-import { lookOf } from '../model.ts'
+import { snapshotOf } from '../model.ts'
 import { healthy, recorded } from '../support.ts'
-import { lookWithTraffic } from './traffic.ts'
+import { snapshotWithTraffic } from './traffic.ts'
 
 export const tookOver: number = 1_700_000_000_000
 
@@ -72,7 +72,7 @@ const pair = [150, 100].map((priority, at) => {
 })
 
 /** Nothing is broken, but the weight of a script is too small. */
-export const weak: Snapshot = lookOf(pair, {
+export const weak: Snapshot = snapshotOf(pair, {
   layout: describeCluster(makePlan(pair, emptySite), pair, emptySite),
   reports: [],
   views: [
@@ -85,8 +85,8 @@ export const expiring: Snapshot = withCertificates({ vip: 9.5, r1: 9.5, r2: 9.5 
 
 export const withRareSeries: readonly Snapshot[] = [
   expiring,
-  lookWithTraffic({ share: 1 }),
-  lookWithTraffic({}, {}, 'connections'),
+  snapshotWithTraffic({ share: 1 }),
+  snapshotWithTraffic({}, {}, 'connections'),
   planned,
   unreadable,
   weak,

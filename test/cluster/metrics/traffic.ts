@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { publishPool } from '../../../lib/checks/balancers/program.ts'
 import type { Traffic, TrafficSource } from '../../../lib/checks/balancers/traffic/traffic.ts'
 import type { Report } from '../../../lib/cluster/wire/answer.ts'
-import type { DirectAnswer, Snapshot } from '../../../lib/cluster/wire/look.ts'
+import type { DirectAnswer, Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { makePool } from '../../checks/balancers/trees.ts'
 
 interface Course {
@@ -34,7 +34,7 @@ const saved = JSON.parse(
 const services: string[] = ['TCP 192.0.2.10:80']
 
 /** The servers of the pool shop are app1 and app2. The pool blog works. */
-export function lookWithTraffic(ofApp2: Course, ofApp1: Course = {}, source?: TrafficSource): Snapshot {
+export function snapshotWithTraffic(ofApp2: Course, ofApp1: Course = {}, source?: TrafficSource): Snapshot {
   const makeServer = (name: string, last: number, course: Course) => ({
     name,
     address: `198.51.100.${last}:80`,

@@ -3,13 +3,13 @@
 import { randomBytes } from 'node:crypto'
 import { expect, test } from 'vitest'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
+import type { SightingOptions } from '../../../lib/cluster/collect/sightings.ts'
 import { clusterLimits } from '../../../lib/cluster/core/limits.ts'
-import type { SightingOptions } from '../../../lib/cluster/look/sightings.ts'
 import { judgeOverload } from '../../../lib/cluster/tell/pager/hold.ts'
 import { handoverLine, packHandover } from '../../../lib/cluster/wire/handover.ts'
 import { unpackHandover } from '../../../lib/cluster/wire/handover-content.ts'
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import type { Question } from '../../../lib/cluster/wire/sightings.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { state } from '../../../lib/plugin/result/finding.ts'
 import { deafProbes, makeStore } from '../../support/probes.ts'
 import { playRun } from '../next-run.ts'
@@ -124,8 +124,8 @@ test('a run without a look repeats the line', () => {
 })
 
 test('a single node prints no line', () => {
-  const look: Snapshot = { ...healthy, sightings: { list: [], terms: { clients: 1 } } }
-  const hasLine = (value: string): boolean => findHandover(ask(look, ...words, value).output) !== 'none'
+  const snapshot: Snapshot = { ...healthy, sightings: { list: [], terms: { clients: 1 } } }
+  const hasLine = (value: string): boolean => findHandover(ask(snapshot, ...words, value).output) !== 'none'
   expect(['', 'none'].map(hasLine)).toEqual([false, true])
 })
 

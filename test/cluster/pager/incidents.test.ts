@@ -3,9 +3,9 @@ import { follows, isBroken, type Replication } from '../../../lib/checks/core/re
 import type { StoredText } from '../../../lib/checks/probe/files/store.ts'
 import { failure } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
-import { openLook } from '../../lab/runner/look-files.ts'
-import { pairRecordings, readLook } from '../../lab/runner/recorded.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
+import { pairRecordings, readSnapshot } from '../../lab/runner/recorded.ts'
+import { openSnapshot } from '../../lab/runner/snapshot-files.ts'
 import { deafProbes, makeTimedStore } from '../../support/probes.ts'
 import { playRun } from '../next-run.ts'
 import { healthy, recorded, reportOf, show, withReports } from '../support.ts'
@@ -21,7 +21,7 @@ class Watch {
   readonly #files = new Map<string, StoredText>()
 
   /** Returns the kinds of the new mails. */
-  async see(look: Snapshot, minutes: number): Promise<string[]> {
+  async see(snapshot: Snapshot, minutes: number): Promise<string[]> {
     const { length } = this.monitor.mails
     const probes: Probes = {
       ...deafProbes,
@@ -32,7 +32,7 @@ class Watch {
     }
     for (let count = 0; count < minutes; count++) {
       this.now += 60_000
-      const taken = { ...look, began: this.now - 2_000, ended: this.now }
+      const taken = { ...snapshot, began: this.now - 2_000, ended: this.now }
       this.last = await playRun(taken, probes)
       this.monitor.run(this.last)
     }
@@ -90,14 +90,14 @@ describe('a lost real server', () => {
 })
 
 describe.each(['mariadb-pair', 'postgresql-patroni'])('a replica of %s', shape => {
-  const look: Snapshot = openLook(readLook(`booted/${shape}/replication-stopped`))
+  const snapshot: Snapshot = openSnapshot(readSnapshot(`booted/${shape}/replication-stopped`))
   const withReplica = (replication: Replication): Snapshot => ({
-    ...look,
-    replicas: look.replicas?.map(each =>
+    ...snapshot,
+    replicas: snapshot.replicas?.map(each =>
       isBroken(each) ? { ...each, reason: undefined, ...replication } : each,
     ),
   })
-  const start = (): Watch => Object.assign(new Watch(), { now: look.ended })
+  const start = (): Watch => Object.assign(new Watch(), { now: snapshot.ended })
 
   test('may pause for the grace period', async () => {
     const [watch, paused] = [start(), withReplica({ state: 'stopped', reason: 'paused' })]
@@ -109,7 +109,7 @@ describe.each(['mariadb-pair', 'postgresql-patroni'])('a replica of %s', shape =
   test('may lag for the grace period, but an error never waits', async () => {
     const behind: Snapshot = withReplica({ state: 'behind', seconds: 400 })
     expect(await start().see({ ...behind, grace: 900 }, 3)).toEqual([])
-    for (const each of [behind, look]) expect(await start().see(each, 2)).toEqual(['PROBLEM 1 WARNING'])
+    for (const each of [behind, snapshot]) expect(await start().see(each, 2)).toEqual(['PROBLEM 1 WARNING'])
   })
 })
 
@@ -190,8 +190,8 @@ test('a possible cause follows the harm that it may explain', () => {
     state: 'WARNING',
     about: { vips: ['192.0.2.10'] },
   })
-  const look = withPorts({ 8080: 'slow' }, withReports(recorded('no-real-server'), typo))
-  expect(ask(look, '--about', 'redundancy').line).toMatch(
+  const snapshot = withPorts({ 8080: 'slow' }, withReports(recorded('no-real-server'), typo))
+  expect(ask(snapshot, '--about', 'redundancy').line).toMatch(
     /^Clients wait too long for 192.0.2.10:8080. A possible cause/,
   )
 })

@@ -1,4 +1,4 @@
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import type { State } from '../../../lib/plugin/result/state.ts'
 import { ask } from './support.ts'
 

@@ -78,10 +78,13 @@ describe('the two questions', () => {
       'no-reply',
       '192.0.2.11 is silent',
     )
-    const withoutService = (look: typeof healthy) => ({
-      ...look,
-      layout: { ...look.layout, services: look.layout.services.filter(({ vip }) => vip !== '192.0.2.11') },
-      reports: [...look.reports.filter(({ host }) => host !== '192.0.2.11'), silent],
+    const withoutService = (snapshot: typeof healthy) => ({
+      ...snapshot,
+      layout: {
+        ...snapshot.layout,
+        services: snapshot.layout.services.filter(({ vip }) => vip !== '192.0.2.11'),
+      },
+      reports: [...snapshot.reports.filter(({ host }) => host !== '192.0.2.11'), silent],
     })
     expect(ask(withoutService(healthy), '--about', 'clients')).toMatchObject({
       state: 'CRITICAL',

@@ -1,11 +1,11 @@
 /** Snapshots of a pair with settings, before and after a failover. */
 
 import type { Setting } from '../../../lib/checks/core/setting.ts'
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { packSettings } from '../../../lib/cluster/wire/settings/pack.ts'
 import type { Section } from '../../../lib/cluster/wire/settings/schema.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { balancing, type Director, pair, stopped, vip } from '../lvs-failover/cluster.ts'
-import { lookAt } from '../saved-looks.ts'
+import { lookAt } from '../saved-snapshots.ts'
 
 export const start: number = new Date(2026, 2, 14, 12).getTime()
 
@@ -33,12 +33,12 @@ export const table = (method: string, ...servers: readonly string[]): Section =>
 
 /** A pair with SNAT. */
 export async function see(first: Partial<Director> = {}, second: Partial<Director> = {}): Promise<Snapshot> {
-  const look: Snapshot = await lookAt(
+  const snapshot: Snapshot = await lookAt(
     pair(balancing({ method: 'NAT' }), first, second),
     `services: { "${vip}:80": { check: tcp } }\n`,
   )
   const views = ['lvs1', 'lvs2', 'web1', 'web2'].map(host => ({
-    ...look.views.find(each => each.host === host),
+    ...snapshot.views.find(each => each.host === host),
     host,
     kernel: { settings: {}, services: [] },
     settings: [
@@ -47,10 +47,10 @@ export async function see(first: Partial<Director> = {}, second: Partial<Directo
       ...(host.startsWith('lvs') ? [config, table('NAT', 'a', 'b')] : []),
     ],
   }))
-  const reports = look.reports.map(each =>
+  const reports = snapshot.reports.map(each =>
     each.host.startsWith('web') ? { ...each, observed: { ...each.observed, usesGatewayVip: false } } : each,
   )
-  return { ...look, views, reports }
+  return { ...snapshot, views, reports }
 }
 
 export const master: Partial<Director> = {

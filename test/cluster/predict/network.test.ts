@@ -7,7 +7,7 @@ import { predictFailure } from '../../../lib/cluster/predict/failures.ts'
 import { predictStop } from '../../../lib/cluster/predict/planned-work.ts'
 import { stateOf } from '../../../lib/cluster/predict/prediction.ts'
 import { balancing, pair, vip } from '../lvs-failover/cluster.ts'
-import { lookAt } from '../saved-looks.ts'
+import { lookAt } from '../saved-snapshots.ts'
 import { readFilter, section } from '../settings/support.ts'
 
 const usual = {
@@ -45,14 +45,14 @@ function describeHost(number: number, own: Host) {
 }
 
 async function build(config: (priority: number) => string, holder: Host, standby: Host, site = '') {
-  const look = await lookAt(pair(config), site)
+  const snapshot = await lookAt(pair(config), site)
   const settings = new Map([
     ['lvs1', describeHost(1, holder)],
     ['lvs2', describeHost(2, standby)],
   ])
   return makeCluster({
-    ...look,
-    views: look.views.map(each => ({ ...each, settings: settings.get(each.host) })),
+    ...snapshot,
+    views: snapshot.views.map(each => ({ ...each, settings: settings.get(each.host) })),
   })
 }
 

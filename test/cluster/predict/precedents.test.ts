@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
 import { continueFailovers } from '../../../lib/cluster/model/sightings/failovers.ts'
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
-import { writeSavedLook } from '../../../lib/cluster/wire/saved-look.ts'
+import { writeSavedSnapshot } from '../../../lib/cluster/wire/saved-snapshot.ts'
 import { packSettings } from '../../../lib/cluster/wire/settings/pack.ts'
 import type { Section } from '../../../lib/cluster/wire/settings/schema.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { askWhatIf } from '../../lab/runner/answers.ts'
 import { stopped, vip } from '../lvs-failover/cluster.ts'
 import {
@@ -25,13 +25,13 @@ const day: number = 86_400
 /** Seconds after the start, and what a run sees then. */
 type Run = readonly [seconds: number, snapshot: Snapshot]
 
-function change(look: Snapshot, host: string, section: Section): Snapshot {
-  const views = look.views.map(view =>
+function change(snapshot: Snapshot, host: string, section: Section): Snapshot {
+  const views = snapshot.views.map(view =>
     view.host === host
       ? { ...view, settings: [...(view.settings ?? []).filter(({ name }) => name !== section.name), section] }
       : view,
   )
-  return { ...look, views }
+  return { ...snapshot, views }
 }
 
 const unlogged: Snapshot = await see(stopped, { role: 'MASTER' })
@@ -43,11 +43,13 @@ const afterDeath: Snapshot = {
   ),
 }
 
-function withoutAnswer(look: Snapshot): Snapshot {
+function withoutAnswer(snapshot: Snapshot): Snapshot {
   const observed = { requests: [{ answers: false, servers: [] }] }
   return {
-    ...look,
-    reports: look.reports.map(each => (each.check === 'check_vip_service' ? { ...each, observed } : each)),
+    ...snapshot,
+    reports: snapshot.reports.map(each =>
+      each.check === 'check_vip_service' ? { ...each, observed } : each,
+    ),
   }
 }
 
@@ -55,8 +57,8 @@ function withoutAnswer(look: Snapshot): Snapshot {
 function play(runs: readonly Run[]): Snapshot {
   return runs
     .map(
-      ([seconds, look]): Snapshot => ({
-        ...look,
+      ([seconds, snapshot]): Snapshot => ({
+        ...snapshot,
         began: start + seconds * 1000,
         ended: start + seconds * 1000 + 500,
       }),
@@ -68,7 +70,7 @@ function play(runs: readonly Run[]): Snapshot {
 }
 
 async function ask(runs: readonly Run[], question: string = '--stop lvs1'): Promise<string> {
-  return (await askWhatIf(writeSavedLook({ look: play(runs) }), question.split(' ')))
+  return (await askWhatIf(writeSavedSnapshot({ look: play(runs) }), question.split(' ')))
     .split('\n', 2)
     .join('\n')
 }
@@ -116,7 +118,7 @@ test.each<[string, string, Section]>([
   )
 })
 
-const repair = (look: Snapshot): Snapshot => change(look, 'lvs2', links('1400'))
+const repair = (snapshot: Snapshot): Snapshot => change(snapshot, 'lvs2', links('1400'))
 const elsewhere: Section = makeSection('config of HAProxy', 'proxy', {
   name: 'bind',
   value: ':80',

@@ -5,8 +5,8 @@ import { type ConfigGiven, configOptions } from '../../../lib/checks/keepalived-
 import { success } from '../../../lib/checks/probe/outcome.ts'
 import { summarize } from '../../../lib/cluster/agent/summarize.ts'
 import type { Finding } from '../../../lib/cluster/rules/findings.ts'
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
-import { writeSavedLook } from '../../../lib/cluster/wire/saved-look.ts'
+import { writeSavedSnapshot } from '../../../lib/cluster/wire/saved-snapshot.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { defaultsOf } from '../../../lib/plugin/options/parse.ts'
 import { statementsOf } from '../../../lib/plugin/result/finding.ts'
 import type { Deadline } from '../../../lib/plugin/run/deadline.ts'
@@ -14,7 +14,7 @@ import { askWhatIf } from '../../lab/runner/answers.ts'
 import { configFiles, mainPath, probesOf } from '../../support/keepalived-config.ts'
 import { Views } from '../agreement/views.ts'
 import { instance, pair } from '../lvs-failover/cluster.ts'
-import { lookAt } from '../saved-looks.ts'
+import { lookAt } from '../saved-snapshots.ts'
 
 const path: string = '/etc/keepalived/watch.sh'
 const stop: string = 'systemctl stop keepalived'
@@ -44,8 +44,12 @@ async function see(
     state: 'OK',
     problems: [],
   } as const
-  const look: Snapshot = await lookAt(pair(write, { reports: [report] }, { reports: [report] }))
-  return { config, look, answer: await askWhatIf(writeSavedLook({ look }), ['--fail', 'lvs1:chk']) }
+  const snapshot: Snapshot = await lookAt(pair(write, { reports: [report] }, { reports: [report] }))
+  return {
+    config,
+    look: snapshot,
+    answer: await askWhatIf(writeSavedSnapshot({ look: snapshot }), ['--fail', 'lvs1:chk']),
+  }
 }
 
 const listRules = (finding: Finding): unknown[] => statementsOf(finding).map(({ rule }) => rule)

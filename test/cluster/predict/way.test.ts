@@ -5,12 +5,12 @@ import { predictStop } from '../../../lib/cluster/predict/planned-work.ts'
 import { stateOf } from '../../../lib/cluster/predict/prediction.ts'
 import { findEnd, followClients } from '../../../lib/cluster/predict/way/follow.ts'
 import type { LocalService, Report } from '../../../lib/cluster/wire/answer.ts'
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { formatPhrase } from '../../../lib/plugin/result/phrase.ts'
 import { Views } from '../agreement/views.ts'
 import * as files from '../commands/what-if/support.ts'
 import { balancing, instance, pair, tracking, vip } from '../lvs-failover/cluster.ts'
-import { lookAt } from '../saved-looks.ts'
+import { lookAt } from '../saved-snapshots.ts'
 import { reportOf } from '../support.ts'
 
 const key = `TCP ${vip}:80`
@@ -21,8 +21,8 @@ const director = { host: 'lvs2', check: 'check_lvs_director' } as const
 const well: Report = { ...director, target: '', state: 'OK', problems: [], metrics: [] }
 
 /** The verdict on the death of the MASTER, with the hop that decides it. */
-function failOver(look: Snapshot): string {
-  const prediction = predictFailure(makeCluster(look), [{ host: 'lvs1' }])
+function failOver(snapshot: Snapshot): string {
+  const prediction = predictFailure(makeCluster(snapshot), [{ host: 'lvs1' }])
   return [stateOf(prediction), prediction.concerns.find(({ state }) => state !== 'OK')?.values?.hop]
     .join(' ')
     .trim()
@@ -30,21 +30,21 @@ function failOver(look: Snapshot): string {
 
 /** A pair with a proxy, whose standby has this socket and has got no request. */
 async function lookAtProxy(socket: LocalService['socket'], site = ''): Promise<Snapshot> {
-  const look = await lookAt(pair(tracking(-60)), program + site)
-  const views = look.views.map(({ whyNoServices: _, ...view }) => {
+  const snapshot = await lookAt(pair(tracking(-60)), program + site)
+  const views = snapshot.views.map(({ whyNoServices: _, ...view }) => {
     const isHeld = view.host === 'lvs1'
     return { ...view, services: [{ key, isHeld, socket: isHeld ? 'open' : socket, connections: 0 } as const] }
   })
-  return { ...look, views, direct: [] }
+  return { ...snapshot, views, direct: [] }
 }
 
-const withReport = (look: Snapshot, report: Report): Snapshot => ({
-  ...look,
-  reports: [...look.reports, report],
+const withReport = (snapshot: Snapshot, report: Report): Snapshot => ({
+  ...snapshot,
+  reports: [...snapshot.reports, report],
 })
-const withoutRequests = (look: Snapshot): Snapshot => ({
-  ...look,
-  reports: look.reports.filter(({ check }) => check !== 'check_vip_service'),
+const withoutRequests = (snapshot: Snapshot): Snapshot => ({
+  ...snapshot,
+  reports: snapshot.reports.filter(({ check }) => check !== 'check_vip_service'),
 })
 
 describe('a program on the directors', () => {
@@ -102,8 +102,8 @@ describe('virtual servers', () => {
   })
 
   test('a standby without a table', async () => {
-    const look = await lookAt(pair(balancing(), {}, { view: { table: undefined } }), vouching)
-    expect(failOver(look)).toBe('UNKNOWN service')
+    const snapshot = await lookAt(pair(balancing(), {}, { view: { table: undefined } }), vouching)
+    expect(failOver(snapshot)).toBe('UNKNOWN service')
   })
 
   test('real servers need a health check or a request', async () => {
@@ -138,10 +138,12 @@ describe('keepalived.conf', () => {
     ['a copy', { description: undefined, copy: 'lvs2.conf' }],
     ['an earlier description', {}],
   ])('%s may be outdated, and nobody can vouch for it', async (_, change) => {
-    const look = await lookAt(pair(balancing()), vouching)
+    const snapshot = await lookAt(pair(balancing()), vouching)
     const silence = { text: "unknown option '--describe'" }
-    const sources = look.sources?.map(each => (each.name === 'lvs2' ? { ...each, ...change, silence } : each))
-    expect(failOver({ ...look, sources })).toBe('UNKNOWN holder')
+    const sources = snapshot.sources?.map(each =>
+      each.name === 'lvs2' ? { ...each, ...change, silence } : each,
+    )
+    expect(failOver({ ...snapshot, sources })).toBe('UNKNOWN holder')
   })
 
   test('a file that may not be loaded', async () => {
@@ -181,7 +183,7 @@ describe('the present', () => {
   })
 
   test('an answer proves each hop, and a table stands in for it', async () => {
-    const listEnds = (look: Snapshot) => followClients(makeCluster(look)).ways.map(findEnd)
+    const listEnds = (snapshot: Snapshot) => followClients(makeCluster(snapshot)).ways.map(findEnd)
     const blind = await lookAt(pair(balancing(), { view: { table: undefined } }))
     expect(listEnds(blind)).toEqual([undefined])
     expect(listEnds(withoutRequests(blind))).toEqual(['service'])

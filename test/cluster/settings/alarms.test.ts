@@ -3,14 +3,14 @@ import type { Context } from '../../../lib/cluster/agent/run-check.ts'
 import { gatherSysctls } from '../../../lib/cluster/agent/settings/network.ts'
 import { makeSection } from '../../../lib/cluster/agent/settings/section.ts'
 import { makeStatus } from '../../../lib/cluster/commands/status/output/status.ts'
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { explainAll } from '../diagnose.ts'
 import { show } from '../support.ts'
 import { Monitor, readFilter, readKeepalived, section } from './support.ts'
 
 const tuned = [section('sysctl', { 'net.a': '2' })]
-const linesOf = (look: Snapshot) =>
-  explainAll(look)[0]?.lines.filter(each => /chang|difference|weak/.test(each))
+const linesOf = (snapshot: Snapshot) =>
+  explainAll(snapshot)[0]?.lines.filter(each => /chang|difference|weak/.test(each))
 
 /** r4 passes its health check, but its clients get errors. */
 const fault = 'real-server-broken-behind-healthy-vip'
@@ -61,12 +61,12 @@ test('a lasting warning does not hide the last good look of a new fault', async 
 test('it only shows the change on the way, and the command for the others', async () => {
   const monitor = new Monitor()
   await monitor.look('reload')
-  const look = await monitor.look(fault, {
+  const snapshot = await monitor.look(fault, {
     d2: tuned,
     r4: [section('sysctl', { 'net.a': '3', 'net.igmp': '1' })],
   })
-  expect(linesOf(look)?.map(each => /on (\w+)/.exec(each)?.[1])).toEqual(['r4'])
-  expect(show(look)).toMatch(/see all changes: lvs-checks diff .*--since 03:11$/m)
+  expect(linesOf(snapshot)?.map(each => /on (\w+)/.exec(each)?.[1])).toEqual(['r4'])
+  expect(show(snapshot)).toMatch(/see all changes: lvs-checks diff .*--since 03:11$/m)
 })
 
 test('a real server is compared with its siblings, unless it has worked with that difference', async () => {
@@ -152,11 +152,11 @@ test.each([
         hasRule ? readFilter(`*nat\n:POSTROUTING ACCEPT [0:0]\n-A POSTROUTING ${match} -j MASQUERADE`) : [],
       ),
     ]
-    const look = await new Monitor().look('reload', {
+    const snapshot = await new Monitor().look('reload', {
       d1: describeHost(true, '1'),
       d2: describeHost(rule !== 'no', forwards),
     })
-    const own = makeStatus(look).outlook?.weaknesses.filter(
+    const own = makeStatus(snapshot).outlook?.weaknesses.filter(
       ({ values }) => values?.reason === 'gateway differs',
     )
     expect(own?.map(({ because }) => because)).toEqual(reason ? [expect.stringContaining(reason)] : [])
@@ -173,8 +173,8 @@ test.each([
   ]
   const monitor = new Monitor()
   await monitor.look('reload', { r4: describeHost('') })
-  const look = await monitor.look(fault, { r4: describeHost(`\n-A ${rule}`) })
-  expect(`${linesOf(look)}`.includes('br-')).toBe(expected)
+  const snapshot = await monitor.look(fault, { r4: describeHost(`\n-A ${rule}`) })
+  expect(`${linesOf(snapshot)}`.includes('br-')).toBe(expected)
 })
 
 test('the limits that follow the memory may differ between hosts, but their change counts', async () => {

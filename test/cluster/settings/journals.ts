@@ -1,5 +1,5 @@
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { type Change, packChanges, Unpacker } from '../../../lib/cluster/wire/settings/pack.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 
 /** Replaces the changes that each host has had. */
 export function editJournals(snapshot: Snapshot, edit: (changes: readonly Change[]) => Change[]): Snapshot {

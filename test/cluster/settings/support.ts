@@ -5,9 +5,9 @@ import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { makeSection } from '../../../lib/cluster/agent/settings/section.ts'
 import { listFilterSettings } from '../../../lib/cluster/parsers/settings/filter.ts'
 import { listKeepalivedSettings } from '../../../lib/cluster/parsers/settings/keepalived.ts'
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
-import { readSavedLook, writeSavedLook } from '../../../lib/cluster/wire/saved-look.ts'
+import { readSavedSnapshot, writeSavedSnapshot } from '../../../lib/cluster/wire/saved-snapshot.ts'
 import type { Section } from '../../../lib/cluster/wire/settings/schema.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { sourcesOf } from '../../support/config-sources.ts'
 import { deafProbes, makeTimedStore } from '../../support/probes.ts'
 import { playRun } from '../next-run.ts'
@@ -47,8 +47,8 @@ export class Monitor {
       ...deafProbes,
       store: makeTimedStore(this.files, () => this.now + 2_000),
     }
-    const look = recorded(scene)
-    const views = look.views.flatMap(view => {
+    const snapshot = recorded(scene)
+    const views = snapshot.views.flatMap(view => {
       const sections = own[view.host] ?? []
       if (sections === 'silent') return []
       return {
@@ -56,9 +56,9 @@ export class Monitor {
         settings: [...new Map([...usual, ...sections].map(each => [each.name, each])).values()],
       }
     })
-    const taken = { ...look, views, began: this.now, ended: this.now + 2_000 }
-    const saved = readSavedLook(
-      writeSavedLook({
+    const taken = { ...snapshot, views, began: this.now, ended: this.now + 2_000 }
+    const saved = readSavedSnapshot(
+      writeSavedSnapshot({
         look: await playRun(taken, probes),
       }),
     )

@@ -1,8 +1,8 @@
 /** Recorded faults, each with an invented journal. */
 import { expect, test } from 'vitest'
 import { type Change, packChanges } from '../../../lib/cluster/wire/settings/pack.ts'
-import { openLook } from '../../lab/runner/look-files.ts'
-import { readLook } from '../../lab/runner/recorded.ts'
+import { readSnapshot } from '../../lab/runner/recorded.ts'
+import { openSnapshot } from '../../lab/runner/snapshot-files.ts'
 import { explainAll } from '../diagnose.ts'
 import { show } from '../support.ts'
 
@@ -23,8 +23,8 @@ type Edit = Pick<Change, 'kind' | 'name'> & Partial<Change>
 
 function addJournal(fault: keyof typeof faults, minutes: number, edits: Edit[]) {
   const [scene, ...hosts] = faults[fault]
-  const look = openLook(readLook(`random-changes/${scene}`))
-  const until: number = Math.floor(look.ended) - minutes * 60_000
+  const snapshot = openSnapshot(readSnapshot(`random-changes/${scene}`))
+  const until: number = Math.floor(snapshot.ended) - minutes * 60_000
   const usual = {
     section: 'any',
     within: [],
@@ -34,12 +34,12 @@ function addJournal(fault: keyof typeof faults, minutes: number, edits: Edit[]) 
     until,
   }
   const journal = packChanges(edits.map(each => ({ ...usual, ...each })))
-  const pasts = look.views.map(({ host }) => ({
+  const pasts = snapshot.views.map(({ host }) => ({
     host,
     since: 0,
     journal: hosts.some(each => each === host) ? journal : undefined,
   }))
-  return { ...look, past: { hosts: pasts, onsets: look.past?.onsets ?? [] } }
+  return { ...snapshot, past: { hosts: pasts, onsets: snapshot.past?.onsets ?? [] } }
 }
 
 function explain(fault: keyof typeof faults, minutes: number, ...edits: Edit[]) {

@@ -1,11 +1,11 @@
 /** Plays requests under a simulated clock: from the lines of a log, through agent, model and pager, to the mails of Clients. */
 import { readFileSync } from 'node:fs'
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { type Served, trafficSchema } from '../../../lib/cluster/wire/traffic.ts'
 import { playRun } from '../../cluster/next-run.ts'
 import { Monitor } from '../../cluster/pager/monitor.ts'
 import { healthy } from '../../cluster/support.ts'
-import { openLook } from '../../lab/runner/look-files.ts'
+import { openSnapshot } from '../../lab/runner/snapshot-files.ts'
 import { deafProbes, makeStore } from '../../support/probes.ts'
 import { minute, type Request } from './generate.ts'
 import { Director, type ProxyOptions } from './proxy.ts'
@@ -17,7 +17,7 @@ export interface Mail {
   readonly text: string
 }
 
-const pair: Snapshot = openLook(
+const pair: Snapshot = openSnapshot(
   readFileSync(`${import.meta.dirname}/../../fixtures/proxy/look-both-up.json`, 'utf8'),
 )
 

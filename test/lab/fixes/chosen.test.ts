@@ -4,8 +4,8 @@ import { troubleKinds } from '../../../lib/checks/parsers/log/troubles.ts'
 import { explainAll } from '../../cluster/diagnose.ts'
 import { bySweep } from '../../support/sweep.ts'
 import { chooseScenarios, loadScenarios } from '../runner/catalog.ts'
-import { openLook } from '../runner/look-files.ts'
-import { readLook } from '../runner/recorded.ts'
+import { readSnapshot } from '../runner/recorded.ts'
+import { openSnapshot } from '../runner/snapshot-files.ts'
 import { chosen, unreached } from './chosen.ts'
 import { listKinds, listKindsOfFixes } from './kinds.ts'
 import { listTriedKinds } from './try.ts'
@@ -41,12 +41,12 @@ test('a chosen scenario tries each kind of printed fix, or chosen.ts has the rea
   const all = await loadScenarios('.')
   const tried: string[] = (await Promise.all(chooseScenarios(all, chosen).map(listTriedKinds))).flat()
   const excused: string[] = unreached.flatMap(({ kinds }) => kinds)
-  const replayed = bySweep([], all).filter(({ name }) => readLook(name) !== '')
+  const replayed = bySweep([], all).filter(({ name }) => readSnapshot(name) !== '')
   const advised: string[][] = await Promise.all(
     replayed.filter(({ cause }) => cause === undefined).map(listTriedKinds),
   )
   const steps = replayed.flatMap(({ name }) =>
-    explainAll(openLook(readLook(name))).flatMap(each => each.steps),
+    explainAll(openSnapshot(readSnapshot(name))).flatMap(each => each.steps),
   )
   const printed = new Set([
     ...listKindsOfJudges(),

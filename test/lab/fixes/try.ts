@@ -2,10 +2,10 @@
 import { diagnoseFaults } from '../../cluster/diagnose.ts'
 import type { Listed } from '../runner/catalog.ts'
 import type { Names, Task } from '../runner/follow.ts'
-import { openLook } from '../runner/look-files.ts'
 import { type Played, play } from '../runner/play.ts'
 import type { Pool } from '../runner/pool.ts'
 import { readRecording } from '../runner/recordings.ts'
+import { openSnapshot } from '../runner/snapshot-files.ts'
 import { listAdvice } from '../runner/trial/advice.ts'
 import { planFixes } from '../runner/trial/plan.ts'
 import { readers } from './chosen.ts'
@@ -26,10 +26,10 @@ const noNames: Names = { all: [], directors: [], monitor: '' }
 export async function listTriedKinds(scenario: Listed): Promise<string[]> {
   const { name, reader = {}, topology } = addReader(scenario)
   const [text = ''] = Object.values(readRecording(name).looks)
-  const look = openLook(text)
+  const snapshot = openSnapshot(text)
   const tasks: readonly Task[] =
-    diagnoseFaults(look).causes.length === 0
-      ? await listAdvice(look, noNames, topology.questions)
-      : planFixes(look, noNames, reader).tasks
+    diagnoseFaults(snapshot).causes.length === 0
+      ? await listAdvice(snapshot, noNames, topology.questions)
+      : planFixes(snapshot, noNames, reader).tasks
   return listKindsOfFixes(tasks)
 }

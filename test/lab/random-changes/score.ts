@@ -1,8 +1,8 @@
 /** The figure for one seed. */
 import { showStatus } from '../runner/answers.ts'
 import { countShown, findHarmful, findNamingLine } from '../runner/judge/changes.ts'
-import { openLook } from '../runner/look-files.ts'
 import { listRecordings, readRecording } from '../runner/recordings.ts'
+import { openSnapshot } from '../runner/snapshot-files.ts'
 import { shapes } from './change.ts'
 import { listEntries } from './scenarios.ts'
 
@@ -13,7 +13,7 @@ export function scoreSeed(seed: number): string {
       if (entry.seed !== seed || !listRecordings(`random-changes/${shape}`).includes(whole)) return []
       const { looks, clients } = readRecording(whole)
       if (entry.clients !== 'fail' || clients?.result !== 'fail') return []
-      const output: string = showStatus(openLook(looks.status ?? ''))
+      const output: string = showStatus(openSnapshot(looks.status ?? ''))
       const harmful = findHarmful(entry.changes)
       const isNamed: boolean = harmful !== undefined && findNamingLine(output, harmful) !== undefined
       return [{ harmful, isNamed, shown: countShown(output, harmful) }]

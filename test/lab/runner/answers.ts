@@ -8,7 +8,7 @@ import { renderStatus } from '../../../lib/cluster/commands/status/output/text.t
 import { runWhatIf } from '../../../lib/cluster/commands/what-if/command.ts'
 import { registry } from '../../../lib/cluster/registry.ts'
 import type { Finding } from '../../../lib/cluster/rules/findings.ts'
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { publish, renderText } from '../../../lib/plugin/output/render.ts'
 import { readCall } from '../../../lib/plugin/run/call.ts'
 import { present } from '../../../lib/plugin/run/present.ts'
@@ -38,8 +38,8 @@ export async function judgeAgain(recorded: Answer): Promise<Answer & { readonly 
   }
 }
 
-export function showStatus(look: Snapshot): string {
-  return renderStatus(makeStatus(look), { colour: false, isVerbose: false })
+export function showStatus(snapshot: Snapshot): string {
+  return renderStatus(makeStatus(snapshot), { colour: false, isVerbose: false })
 }
 
 /** The output of `what-if --from` for the text of a saved look. */

@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { NextStep } from '../../../lib/cluster/tell/words/steps.ts'
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { cleanCommand } from '../../../lib/plugin/output/show-command.ts'
 import { quoteWord } from '../../../lib/plugin/text/shell-word.ts'
 import { diagnose, explainAll } from '../../cluster/diagnose.ts'
@@ -110,12 +110,12 @@ export function findHosts(words: string, names: Names): readonly string[] | unde
 
 /** Follows the steps for all causes of a look that begin with a fix. Without such a cause, it tries the first step. */
 export async function follow(
-  look: Snapshot,
+  snapshot: Snapshot,
   console: Console,
   reader: Reader<() => Promise<unknown>>,
 ): Promise<Followed> {
   const { byHand, skips } = reader
-  const ofCauses = explainAll(look).map(({ steps }) =>
+  const ofCauses = explainAll(snapshot).map(({ steps }) =>
     listTasks(steps, console.names).filter(({ line }) => !skips?.test(line)),
   )
   const first = ofCauses[0]?.[0]

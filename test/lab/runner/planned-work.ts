@@ -3,9 +3,9 @@ import type { State } from '../../../lib/plugin/result/state.ts'
 import { diagnoseFaults } from '../../cluster/diagnose.ts'
 import { readVerdict } from '../../support/verdict.ts'
 import { showFinding, showStatus } from './answers.ts'
-import { openLook } from './look-files.ts'
 import type { Answer } from './recordings.ts'
 import type { Scenario, Transient } from './scenario.ts'
+import { openSnapshot } from './snapshot-files.ts'
 import type { Stage, Watches } from './topology.ts'
 import { type During, pause, perform, type Shell } from './work.ts'
 
@@ -48,9 +48,9 @@ export async function workUnderStatus(hosts: Shell, scenario: Scenario, stage: S
   const allowed: string[] = [...transients.map(({ rule }) => rule), ...besides]
   const problems: string[] = []
   const round = async (): Promise<void> => {
-    for (const look of Object.values(await stage.askStatus()).map(openLook))
-      if (diagnoseFaults(look).causes.some(({ cause }) => !allowed.includes(cause.rule)))
-        problems.push(`status alarms during the work: ${showStatus(look)}`)
+    for (const snapshot of Object.values(await stage.askStatus()).map(openSnapshot))
+      if (diagnoseFaults(snapshot).causes.some(({ cause }) => !allowed.includes(cause.rule)))
+        problems.push(`status alarms during the work: ${showStatus(snapshot)}`)
   }
   const during: During = {
     round,

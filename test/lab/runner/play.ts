@@ -3,11 +3,11 @@ import type { Listed } from './catalog.ts'
 import { type Followed, follow, type Reader } from './follow.ts'
 import { listProblems } from './judge/judge.ts'
 import { compareStatus } from './judge/status.ts'
-import { openLook } from './look-files.ts'
 import { workUnderChecks, workUnderStatus } from './planned-work.ts'
 import type { Done, Pool } from './pool.ts'
-import type { Looks, Recording } from './recordings.ts'
+import type { Recording, Snapshots } from './recordings.ts'
 import { listChoices, type Scenario } from './scenario.ts'
+import { openSnapshot } from './snapshot-files.ts'
 import type { Playing, Stage } from './topology.ts'
 import { runTrial } from './trial/trial.ts'
 import { watchFault } from './watch.ts'
@@ -99,11 +99,11 @@ async function causeAndWatch(
 }
 
 /** The consequences of a fault need a moment to begin, or to end. Without a fault, the first alarm counts. */
-async function awaitStatus(stage: Stage, scenario: Scenario): Promise<Looks> {
+async function awaitStatus(stage: Stage, scenario: Scenario): Promise<Snapshots> {
   const maxRuns: number = listChoices(scenario.expect.state).includes('OK') ? 1 : scenario.topology.maxRuns
   for (let run = 1; ; run++) {
-    const looks: Looks = await stage.askStatus()
-    const isRight = (text: string): boolean => compareStatus(scenario, openLook(text)).length === 0
+    const looks: Snapshots = await stage.askStatus()
+    const isRight = (text: string): boolean => compareStatus(scenario, openSnapshot(text)).length === 0
     if (run === maxRuns || Object.values(looks).every(isRight)) return looks
     await pause(3)
   }
@@ -138,8 +138,8 @@ async function followAndRepair(
   }
   const user: Reader<typeof work> = { ...reader, byHand: byHand && work }
   const followed: Followed = await (playing.isTrial
-    ? runTrial(openLook(look), console, user, topology.questions)
-    : follow(openLook(look), console, user))
+    ? runTrial(openSnapshot(look), console, user, topology.questions)
+    : follow(openSnapshot(look), console, user))
   if (endsCluster(stage, playing)) return followed
   if (followed.outcome === 'next step' || followed.outcome === 'in words') await perform(hosts, repair)
   else await perform(hosts, [isUndone ? [] : (undo ?? []), console.cleanUp ?? []])

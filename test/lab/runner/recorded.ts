@@ -1,9 +1,9 @@
 /** The recorded looks, for tests that need a real cluster. */
 import { globSync } from 'node:fs'
 import { posix } from 'node:path'
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
-import { openLook } from './look-files.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { listRecordings, readRecording, recordingsFile, scenarioRoot } from './recordings.ts'
+import { openSnapshot } from './snapshot-files.ts'
 
 /** The whole names of the recordings below a folder of test/scenarios/, or of all. */
 export function findRecordings(folder: string = '.'): string[] {
@@ -12,12 +12,12 @@ export function findRecordings(folder: string = '.'): string[] {
 }
 
 /** The text of the last look after the cause. */
-export function readLook(name: string): string {
+export function readSnapshot(name: string): string {
   return Object.values(readRecording(name).looks).at(-1) ?? ''
 }
 
 /** The looks below one folder, by the last part of their names. */
-class RecordedLooks {
+class RecordedSnapshots {
   private readonly folder: string
   private loaded: Map<string, string> | undefined
   private readonly opened = new Map<string, Snapshot>()
@@ -38,13 +38,13 @@ class RecordedLooks {
 
   open(name: string): Snapshot {
     return this.opened.getOrInsertComputed(name, () =>
-      openLook(readLook(this.wholeNames.get(name) ?? `${this.folder}/${name}`)),
+      openSnapshot(readSnapshot(this.wholeNames.get(name) ?? `${this.folder}/${name}`)),
     )
   }
 }
 
-export const labRecordings: RecordedLooks = new RecordedLooks('lvs')
-export const pairRecordings: RecordedLooks = new RecordedLooks('pairs')
+export const labRecordings: RecordedSnapshots = new RecordedSnapshots('lvs')
+export const pairRecordings: RecordedSnapshots = new RecordedSnapshots('pairs')
 
 export function listRecorded(): string[] {
   return labRecordings.list()

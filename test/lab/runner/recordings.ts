@@ -4,17 +4,17 @@ import { existsSync } from 'node:fs'
 import { posix } from 'node:path'
 import type { PublishedFinding } from '../../support/published.ts'
 import type { Followed } from './follow.ts'
-import { readTexts, writeTexts } from './look-files.ts'
+import { readTexts, writeTexts } from './snapshot-files.ts'
 
 export interface Recording {
   /** The healthy cluster. */
-  readonly before?: Looks
+  readonly before?: Snapshots
   /** The JSON of the built `what-if`, if its question needs the running hosts. */
   readonly predicted?: string
   /** After the cause. Each must give the expected answer. */
-  readonly looks: Looks
+  readonly looks: Snapshots
   /** From other moments. Nobody judges them, but other tests use them. */
-  readonly others?: Looks
+  readonly others?: Snapshots
   readonly clients?: Clients
   readonly answers?: readonly Answer[]
   /** The directors that have each VIP in the end. */
@@ -32,7 +32,7 @@ export interface Recording {
 }
 
 /** The texts of `status --save`, by the way or the number of their run. */
-export type Looks = Readonly<Record<string, string>>
+export type Snapshots = Readonly<Record<string, string>>
 
 export interface Clients {
   /** Each topology has its own limits. Between them, the result is `sometimes fail`. */

@@ -2,7 +2,7 @@
 import type { NeedName } from '../../support/requirements.ts'
 import type { Pulse } from '../machine/pulse.ts'
 import type { Console } from './follow.ts'
-import type { Answer, Looks, Recording } from './recordings.ts'
+import type { Answer, Recording, Snapshots } from './recordings.ts'
 import type { Scenario } from './scenario.ts'
 import type { Shell, Work } from './work.ts'
 
@@ -59,13 +59,13 @@ export interface Playing {
 /** A cluster during one scenario. */
 export interface Stage extends Partial<Disposable> {
   /** The looks at the healthy cluster, if it was seen. */
-  readonly before?: Looks
+  readonly before?: Snapshots
   readonly watches?: Watches
   /** Without it, nobody follows the printed steps. Without `cleanUp`, a trial ends its cluster. */
   readonly console?: Console & { readonly cleanUp?: Work }
   /** Waits until the cause has had its effect. */
   settle?(): Promise<unknown>
-  askStatus(): Promise<Looks>
+  askStatus(): Promise<Snapshots>
   /** Everything else that has happened, above all to the clients. */
   observe?(): Promise<Partial<Recording>>
   /**

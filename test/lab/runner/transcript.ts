@@ -2,9 +2,9 @@
 import { posix } from 'node:path'
 import { askWhatIf, describeClients, judgeAgain, showStatus } from './answers.ts'
 import type { Listed } from './catalog.ts'
-import { openLook } from './look-files.ts'
 import { listFailures, type Predicted, parsePredictions } from './predictions.ts'
 import { type Recording, readRecording, type Setup, type Stop } from './recordings.ts'
+import { openSnapshot } from './snapshot-files.ts'
 
 /** The output.txt of a folder. */
 export async function renderFolder(scenarios: readonly Listed[]): Promise<string> {
@@ -86,7 +86,7 @@ async function renderOutputs(
     ]),
     ...Object.entries(looks).map(([way, look]): [string, string] => [
       `monitor# lvs-checks status${way === 'ssh' ? ' DIRECTOR... --ssh' : ''}`,
-      showStatus(openLook(look)),
+      showStatus(openSnapshot(look)),
     ]),
   ]
   // Calls with the same output share it.

@@ -5,10 +5,10 @@ import { stayOffline } from '../../support/offline.ts'
 import { buildGuest } from '../machine/build.ts'
 import { bootGuest } from '../machine/guest.ts'
 import { showStatus } from '../runner/answers.ts'
-import { openLook, readTexts, writeTexts } from '../runner/look-files.ts'
+import { openSnapshot, readTexts, writeTexts } from '../runner/snapshot-files.ts'
 import { perform } from '../runner/work.ts'
 import { type Cluster, startCluster } from '../topologies/shape/cluster.ts'
-import { saveLook, setUpMonitoring } from '../topologies/shape/monitoring.ts'
+import { saveSnapshot, setUpMonitoring } from '../topologies/shape/monitoring.ts'
 import { loadShape } from '../topologies/shape/shape.ts'
 import { nameRecording, recordings } from './recording.ts'
 import { scenesOfShapes } from './scenes.ts'
@@ -43,9 +43,9 @@ for (const shape of positionals.length > 0 ? positionals : Object.keys(scenesOfS
     keep(name, JSON.stringify(await cluster.host('lvs1').shell(readLists)))
     say(name)
     if (!values.status) continue
-    const look: string = await saveLook(cluster, 'nrpe')
+    const look: string = await saveSnapshot(cluster, 'nrpe')
     if (hasLook) keep(`look:${name}`, look)
-    say(showStatus(openLook(look)))
+    say(showStatus(openSnapshot(look)))
   }
 }
 say('To judge the recordings, run: vitest run test/lab/traffic')

@@ -3,13 +3,13 @@ import { afterEach, describe, expect, test, vi } from 'vitest'
 import type { Stretch } from '../../../lib/checks/balancers/traffic/traffic.ts'
 import { type Connection, parseConnections } from '../../../lib/checks/parsers/ipvs/connections.ts'
 import { parseTable } from '../../../lib/checks/parsers/ipvs/parse-table.ts'
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { readAnswer } from '../../../lib/cluster/wire/read-answer.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { writeAnswer } from '../../../lib/cluster/wire/write-answer.ts'
 import { describeVerdict, lookAt } from '../../cluster/balancers/ipvs/director.ts'
 import { ask } from '../../cluster/pager/support.ts'
 import { showStatus } from '../runner/answers.ts'
-import { openLook, readTexts } from '../runner/look-files.ts'
+import { openSnapshot, readTexts } from '../runner/snapshot-files.ts'
 import { nameRecording, recordings } from './recording.ts'
 import { scenesOfShapes } from './scenes.ts'
 
@@ -40,11 +40,11 @@ describe.each(Object.entries(scenesOfShapes))('%s', (shape, scenes) => {
   })
 })
 
-const slow: Snapshot = openLook(texts.get('look:dr-handbook/slow-pages-a-minute-later') ?? '')
+const slow: Snapshot = openSnapshot(texts.get('look:dr-handbook/slow-pages-a-minute-later') ?? '')
 const service: string = 'TCP 192.0.2.10:80'
-const showFirst = (look: Snapshot): string => showStatus(look).split('\n\n')[0] ?? ''
-const notify = (look: Snapshot): string =>
-  ask(look, '--about', 'clients', '--previous', 'HARD,1,OK,OK,OK,').state
+const showFirst = (snapshot: Snapshot): string => showStatus(snapshot).split('\n\n')[0] ?? ''
+const notify = (snapshot: Snapshot): string =>
+  ask(snapshot, '--about', 'clients', '--previous', 'HARD,1,OK,OK,OK,').state
 
 /** The same cluster, but only our own requests have shown that web2 is slow. */
 function withTimings(requests: number = 3): Snapshot {
@@ -99,16 +99,16 @@ describe('the advice to drain', () => {
     ]
 
   test.each(cases)('with %s: %s', (_, isGiven, { block, real, expires = 0 }) => {
-    const look: Snapshot = structuredClone(withTimings())
-    const blocks = look.sources?.flatMap(({ model }) => model.virtualServers) ?? []
+    const snapshot: Snapshot = structuredClone(withTimings())
+    const blocks = snapshot.sources?.flatMap(({ model }) => model.virtualServers) ?? []
     for (const each of blocks) Object.assign(each, block)
     for (const each of blocks.flatMap(({ realServers }) => realServers)) Object.assign(each, real)
-    for (const { table = [], kernel } of look.views) {
+    for (const { table = [], kernel } of snapshot.views) {
       for (const row of table) Object.assign(row, { scheduler: blocks[0]?.scheduler })
       Object.assign(kernel?.settings ?? {}, { expire_quiescent_template: expires })
     }
-    expect(showFirst(look)).toContain('web2 needs 4 s')
-    expect(showFirst(look).includes('Set the weight of web2')).toBe(isGiven)
+    expect(showFirst(snapshot)).toContain('web2 needs 4 s')
+    expect(showFirst(snapshot).includes('Set the weight of web2')).toBe(isGiven)
   })
 })
 

@@ -11,7 +11,7 @@ import { type Cluster, startCluster } from '../topologies/shape/cluster.ts'
 import {
   allowLogins,
   nameCluster,
-  saveLook,
+  saveSnapshot,
   setUpMonitoring,
   type Way,
 } from '../topologies/shape/monitoring.ts'
@@ -101,7 +101,7 @@ async function addAgents(cluster: Cluster, { hosts = {} }: Event, way: Way): Pro
 
 async function enter(cluster: Judged, { question }: Event, way: Way): Promise<Stage> {
   const { clients } = cluster
-  const before = typeof question === 'function' ? undefined : { [way]: await saveLook(cluster, way) }
+  const before = typeof question === 'function' ? undefined : { [way]: await saveSnapshot(cluster, way) }
   if (typeof question === 'function') cluster.predicted = await askAboutFiles(cluster, question, way)
   const { predicted } = cluster
   const { verdict } = await readVerdict(listWords(cluster, question), { before, predicted })

@@ -1,4 +1,4 @@
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { bootGuest, plugins } from '../machine/guest.ts'
 import { pause } from '../runner/work.ts'
 import { stopKeepalived } from '../topologies/lvs/changes.ts'

@@ -1,8 +1,8 @@
 /** A scene of several runs with all that the page shows: logs, priorities and the result of each single failure. */
 
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
-import { writeSavedLook } from '../../../lib/cluster/wire/saved-look.ts'
-import { openLook, readTexts, writeTexts } from '../runner/look-files.ts'
+import { writeSavedSnapshot } from '../../../lib/cluster/wire/saved-snapshot.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
+import { openSnapshot, readTexts, writeTexts } from '../runner/snapshot-files.ts'
 
 /** The runs in their order. */
 export type WallScene = Readonly<
@@ -12,12 +12,14 @@ export type WallScene = Readonly<
 const file = new URL('../../fixtures/status/wall.txt.zst', import.meta.url)
 
 export function readWallScene(): WallScene {
-  return Object.fromEntries([...readTexts(file)].map(([name, text]) => [name, openLook(text)])) as WallScene
+  return Object.fromEntries(
+    [...readTexts(file)].map(([name, text]) => [name, openSnapshot(text)]),
+  ) as WallScene
 }
 
 export function writeWallScene(scene: WallScene): void {
   writeTexts(
     file,
-    Object.entries(scene).map(([name, look]) => [name, writeSavedLook({ look })]),
+    Object.entries(scene).map(([name, snapshot]) => [name, writeSavedSnapshot({ look: snapshot })]),
   )
 }

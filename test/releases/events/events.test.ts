@@ -1,19 +1,23 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import type { SightingOptions } from '../../../lib/cluster/look/sightings.ts'
+import type { SightingOptions } from '../../../lib/cluster/collect/sightings.ts'
 import { handoverLine } from '../../../lib/cluster/wire/handover.ts'
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
-import { writeSavedLook } from '../../../lib/cluster/wire/saved-look.ts'
+import { writeSavedSnapshot } from '../../../lib/cluster/wire/saved-snapshot.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { playRun } from '../../cluster/next-run.ts'
 import { ask } from '../../cluster/pager/support.ts'
 import { askWhatIf } from '../../lab/runner/answers.ts'
-import { openLook } from '../../lab/runner/look-files.ts'
+import { openSnapshot } from '../../lab/runner/snapshot-files.ts'
 import { deafProbes, makeStore } from '../../support/probes.ts'
 import { listReleasesSince } from '../fixtures.ts'
 import { type EventName, locateEvent, type RecordedEvent } from './scene.ts'
 
 function playNext({ files, next }: RecordedEvent, options?: Partial<SightingOptions>): Promise<Snapshot> {
-  return playRun(openLook(next), { ...deafProbes, store: makeStore(new Map(Object.entries(files))) }, options)
+  return playRun(
+    openSnapshot(next),
+    { ...deafProbes, store: makeStore(new Map(Object.entries(files))) },
+    options,
+  )
 }
 
 describe.each(listReleasesSince('0.13.0'))('after an upgrade from %s', release => {
@@ -36,7 +40,7 @@ describe.each(listReleasesSince('0.13.0'))('after an upgrade from %s', release =
   test('an earlier failover still proves that the standby works', async () => {
     const failover = read('failover')
     const predict = async (event: RecordedEvent): Promise<string> =>
-      askWhatIf(writeSavedLook({ look: await playNext(event) }), ['--stop', 'lvs1'])
+      askWhatIf(writeSavedSnapshot({ look: await playNext(event) }), ['--stop', 'lvs1'])
     expect(await predict(failover)).toMatch(/^safe: .*\nbecause: lvs2 served/)
     expect(await predict({ ...failover, files: {} })).toMatch(/^cannot tell/)
   })

@@ -3,8 +3,8 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { version } from '../../../lib/checks/version.ts'
 import { handoverLine } from '../../../lib/cluster/wire/handover.ts'
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
-import { writeSavedLook } from '../../../lib/cluster/wire/saved-look.ts'
+import { writeSavedSnapshot } from '../../../lib/cluster/wire/saved-snapshot.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { playRun } from '../../cluster/next-run.ts'
 import { Monitor } from '../../cluster/pager/monitor.ts'
 import { findHandover } from '../../cluster/pager/support.ts'
@@ -39,7 +39,7 @@ async function record(name: EventName, runs: readonly Snapshot[], next: Snapshot
   const event: RecordedEvent = {
     files: Object.fromEntries(files),
     handover,
-    next: writeSavedLook({ look: inMinute(next, runs.length) }),
+    next: writeSavedSnapshot({ look: inMinute(next, runs.length) }),
   }
   const path = locateEvent(version, name)
   mkdirSync(dirname(path), { recursive: true })

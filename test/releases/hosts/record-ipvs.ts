@@ -7,7 +7,7 @@ import { bootGuest } from '../../lab/machine/guest.ts'
 import { perform } from '../../lab/runner/work.ts'
 import { write } from '../../lab/topologies/lvs/cluster.ts'
 import { type Cluster, pluginFolder, startCluster } from '../../lab/topologies/shape/cluster.ts'
-import { saveLook, setUpMonitoring } from '../../lab/topologies/shape/monitoring.ts'
+import { saveSnapshot, setUpMonitoring } from '../../lab/topologies/shape/monitoring.ts'
 import { loadShape } from '../../lab/topologies/shape/shape.ts'
 import { scenesOfShapes } from '../../lab/traffic/scenes.ts'
 import { until } from '../../support/until.ts'
@@ -31,11 +31,11 @@ export async function recordIpvs(folder: string): Promise<void> {
   await host('monitor').shell(`cp ${pluginFolder}/check_nrpe /run
 ${write('/run/older', checkNrpe)}chmod +x /run/older
 mount --bind /run/older ${pluginFolder}/check_nrpe`)
-  await saveLook(cluster, 'nrpe')
+  await saveSnapshot(cluster, 'nrpe')
   const slowPages = scenesOfShapes[shape]?.find(({ name }) => name === 'slow pages')
   for (const step of slowPages?.steps ?? []) await perform(cluster, step)
   const findSlow = async (): Promise<string | undefined> => {
-    const text: string = await saveLook(cluster, 'nrpe')
+    const text: string = await saveSnapshot(cluster, 'nrpe')
     const counted: string = await host('lvs1').shell(`cat ${readerStore}/*/traffic-ipvs-[0-9]* || true`)
     const hasLearnt: boolean = counted.match(/"usual"/g)?.length === 2
     return hasLearnt && text.includes('"lifetimes"') ? text : undefined
@@ -48,6 +48,6 @@ mount --bind /run/older ${pluginFolder}/check_nrpe`)
 
   const { service, server } = undeclared
   await host('lvs1').shell(`ipvsadm -A -t ${service} -s rr; ipvsadm -a -t ${service} -r ${server} -g`)
-  await saveLook(cluster, 'nrpe')
+  await saveSnapshot(cluster, 'nrpe')
   await copyFiles(host('lvs1'), [`${readerStore}/*/ipvs-entries`], join(folder, 'ipvs-director'))
 }

@@ -46,10 +46,10 @@ export async function recordSetup(folder: string): Promise<void> {
   await writeChanges(master, before.master, directorFolder)
 
   await addServices(pair)
-  await takeLook(pair)
+  await takeSnapshot(pair)
   await master.shell(`sed -i '/^defaults/a option log-separate-errors' /etc/haproxy/haproxy.cfg
     systemctl restart haproxy`)
-  await takeLook(pair)
+  await takeSnapshot(pair)
   copyFileSync(monitor.path('/run/look.json'), join(monitorFolder, 'look.json'))
   await runWithSudo(master)
   await copyFiles(monitor, [systemFolder], monitorFolder)
@@ -110,7 +110,7 @@ async function addServices(pair: WatchedPair): Promise<void> {
 }
 
 /** A client asks each proxy of the master first. */
-async function takeLook(pair: WatchedPair): Promise<void> {
+async function takeSnapshot(pair: WatchedPair): Promise<void> {
   const { master, web } = pair
   await until('the VIP', async () => (await master.shell(`ip -o address show to ${vip}`)) || undefined, 60)
   await web.shell(`for url in http://${vip}:{80,8000,8090}/cart?{1..20}; do busybox wget -qO- "$url"; done`)

@@ -23,16 +23,16 @@ import { excuseMissingProgram } from '../../../lib/checks/vip-conflict/requests/
 import { addLoaded, openOwnSettings } from '../../../lib/cluster/agent/settings/section.ts'
 import { followConnections } from '../../../lib/cluster/balancers/ipvs/traffic.ts'
 import { check } from '../../../lib/cluster/checks/lvs-cluster.ts'
-import { findReplicas } from '../../../lib/cluster/look/replicas.ts'
-import { loadSightings } from '../../../lib/cluster/look/sightings.ts'
-import { timeSlowServers } from '../../../lib/cluster/look/slow-servers.ts'
-import { Survey } from '../../../lib/cluster/look/survey.ts'
-import { callAgent } from '../../../lib/cluster/look/transport.ts'
+import { findReplicas } from '../../../lib/cluster/collect/replicas.ts'
+import { loadSightings } from '../../../lib/cluster/collect/sightings.ts'
+import { timeSlowServers } from '../../../lib/cluster/collect/slow-servers.ts'
+import { Survey } from '../../../lib/cluster/collect/survey.ts'
+import { callAgent } from '../../../lib/cluster/collect/transport.ts'
 import { readCluster } from '../../../lib/cluster/site/file/read-cluster.ts'
 import type { ClusterOptions } from '../../../lib/cluster/site/options/options.ts'
 import { AddressIndex } from '../../../lib/cluster/site/plan/address-index.ts'
 import { readCall } from '../../../lib/plugin/run/call.ts'
-import { openLook } from '../../lab/runner/look-files.ts'
+import { openSnapshot } from '../../lab/runner/snapshot-files.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
 import { makeStore, probesThatAnswer } from '../../support/probes.ts'
 import { fixtures, listReleasesSince, readFiles, releases } from '../fixtures.ts'
@@ -67,11 +67,11 @@ function openHost(release: string, name: HostName) {
       .map(({ path, text }) => [basename(path), text]),
   )
   const monitor: HostName = monitors[name] ?? name
-  const look = openLook(readFileSync(locateHosts(release, monitor, 'look.json'), 'utf8'))
+  const snapshot = openSnapshot(readFileSync(locateHosts(release, monitor, 'look.json'), 'utf8'))
   const findName = (start: string): string =>
     stored.keys().find(each => each.startsWith(start)) ?? expect.fail(start)
   const missing = failure('missing', 'it does not exist')
-  const store = makeStore(stored, look.ended)
+  const store = makeStore(stored, snapshot.ended)
   const probes: Probes = {
     ...probesThatAnswer(missing),
     readFile: async path => (files.has(path) ? success(Buffer.from(files.get(path) ?? '')) : missing),
@@ -81,11 +81,11 @@ function openHost(release: string, name: HostName) {
         : missing,
     store,
   }
-  const call = readCall(check, ['--site', `/etc/lvs-checks/${look.layout.name}.yaml`])
+  const call = readCall(check, ['--site', `/etc/lvs-checks/${snapshot.layout.name}.yaml`])
   const options = 'exitCode' in call ? expect.fail(call.stdout) : (call.values as unknown as ClusterOptions)
-  const deadline = { ...makeManualDeadline(), today: () => look.ended + 10_000 }
+  const deadline = { ...makeManualDeadline(), today: () => snapshot.ended + 10_000 }
   const parse = (start: string) => JSON.parse(stored.get(findName(start)) ?? '')
-  return { checks: parts, probes, deadline, options, look, stored, findName, parse }
+  return { checks: parts, probes, deadline, options, look: snapshot, stored, findName, parse }
 }
 
 function nameTraffic(proxy: 'HAProxy' | 'nginx', part: string): string {

@@ -72,7 +72,7 @@ export async function recordStored(release: string, program: string): Promise<vo
     keep(m, `/etc/lvs-checks/${format}`, format)
   }
   const objects = readFileSync(join(draft.path, 'nagios/lvs-shop.cfg'), 'utf8')
-  const savesLooks = compareVersions(release, '0.11.0') >= 0
+  const savesSnapshots = compareVersions(release, '0.11.0') >= 0
   const monitor = new Monitor('clients')
   const pager: Record<string, KeptService[]> = {}
   for (const [stage, closed] of Object.entries(stages)) {
@@ -87,7 +87,7 @@ export async function recordStored(release: string, program: string): Promise<vo
       number,
       output,
     }))
-    if (!savesLooks) continue
+    if (!savesSnapshots) continue
     await runAs(m, 'nagios', findCall(objects, '--certificates only'))
     await runAs(m, 'root', `lvs-checks status --site ${siteFile} --save /run/look.json`)
     keep(m, '/run/look.json', `looks/${stage}.json`)

@@ -1,16 +1,16 @@
 /** The snapshots that the releases have saved. Each is also the value of `facts` in the JSON of `status`. */
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { playRun } from '../../cluster/next-run.ts'
-import { openLook } from '../../lab/runner/look-files.ts'
+import { openSnapshot } from '../../lab/runner/snapshot-files.ts'
 import { deafProbes, makeStore } from '../../support/probes.ts'
 import { fixtures, releases } from '../fixtures.ts'
 
 /** Returns the snapshots of a release, oldest first. */
 export function readSnapshots(release: string): Snapshot[] {
   return globSync(join(fixtures, release, '**/{look.json,looks/*.json}'))
-    .map(path => openLook(readFileSync(path, 'utf8')))
+    .map(path => openSnapshot(readFileSync(path, 'utf8')))
     .sort((one, other) => one.ended - other.ended)
 }
 

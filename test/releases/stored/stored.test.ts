@@ -11,15 +11,15 @@ import { parts } from '../../../lib/checks/registry.ts'
 import { world } from '../../../lib/checks/runtime/real-probes.ts'
 import { version } from '../../../lib/checks/version.ts'
 import { check } from '../../../lib/cluster/checks/lvs-cluster.ts'
+import { checkGenerated } from '../../../lib/cluster/collect/generated.ts'
+import { findOutputs, findShared } from '../../../lib/cluster/collect/shared.ts'
+import { recallUsedPools } from '../../../lib/cluster/collect/used-pools.ts'
 import { renderUnit } from '../../../lib/cluster/commands/door/unit.ts'
 import { runObjects } from '../../../lib/cluster/commands/objects/objects.ts'
 import { sshCommandOptions } from '../../../lib/cluster/commands/ssh/options.ts'
 import { runStatus } from '../../../lib/cluster/commands/status/command.ts'
 import { runWhatIf } from '../../../lib/cluster/commands/what-if/command.ts'
-import { recordLook } from '../../../lib/cluster/history.ts'
-import { checkGenerated } from '../../../lib/cluster/look/generated.ts'
-import { findOutputs, findShared } from '../../../lib/cluster/look/shared.ts'
-import { recallUsedPools } from '../../../lib/cluster/look/used-pools.ts'
+import { recordSnapshot } from '../../../lib/cluster/history.ts'
 import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
 import { listEarlierSightings } from '../../../lib/cluster/model/sightings/outages.ts'
 import { recallCertificates } from '../../../lib/cluster/recall-certificates.ts'
@@ -27,17 +27,17 @@ import { runCheck } from '../../../lib/cluster/registry.ts'
 import { addOwnPast } from '../../../lib/cluster/remember-settings.ts'
 import type { ClusterOptions } from '../../../lib/cluster/site/options/options.ts'
 import { recallMemory } from '../../../lib/cluster/stored-memory.ts'
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { readMemory } from '../../../lib/cluster/wire/memory.ts'
 import { findOutput } from '../../../lib/cluster/wire/outputs.ts'
 import { Unpacker } from '../../../lib/cluster/wire/settings/pack.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { answerSchema } from '../../../lib/cluster/wire/websites.ts'
 import { parseOptions } from '../../../lib/plugin/options/parse.ts'
 import { readCall } from '../../../lib/plugin/run/call.ts'
 import { splitWords } from '../../../lib/plugin/text/shell-word.ts'
 import { playRun } from '../../cluster/next-run.ts'
 import { Monitor } from '../../cluster/pager/monitor.ts'
-import { openLook } from '../../lab/runner/look-files.ts'
+import { openSnapshot } from '../../lab/runner/snapshot-files.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
 import { checks } from '../../support/plan.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
@@ -60,8 +60,8 @@ const signal = new AbortController().signal
 const read = (release: string, path: string) => readFileSync(locateStored(release, path), 'utf8')
 
 /** 0.10.0 saved no looks, but the next release has played the same stages. */
-function lookOf(release: string, stage: Stage): Snapshot {
-  return openLook(read(release === '0.10.0' ? '0.11.0' : release, `looks/${stage}.json`))
+function snapshotOf(release: string, stage: Stage): Snapshot {
+  return openSnapshot(read(release === '0.10.0' ? '0.11.0' : release, `looks/${stage}.json`))
 }
 
 /** An upgraded host: it has the site file and a copy of the store of a release, and reaches no other host. */
@@ -127,7 +127,7 @@ describe.each(releasesWith('pager.json'))('the memory of the pager of %s', relea
     expect(readMemory(monitor.services[0]?.output ?? '')).toMatchObject({ state: 'CRITICAL' })
     const mails: string[][] = []
     for (const stage of next)
-      mails.push(monitor.settle(await playRun(lookOf(release, stage), host.probes, readOptions())))
+      mails.push(monitor.settle(await playRun(snapshotOf(release, stage), host.probes, readOptions())))
     return mails
   }
 
@@ -166,9 +166,12 @@ describe.each(takeSample(releasesWith('store'), 4))('a monitoring host of %s', r
     using host = upgrade(release)
     const generated = /--generated (\S+)/.exec(read(release, 'nagios/lvs-shop.cfg'))?.[1] ?? ''
     const options = readOptions('--generated', generated)
-    const look = lookOf(release, 'healthy')
-    expect(await checkGenerated(look, options, host.probes)).toEqual([])
-    const grown = { ...look, layout: { ...look.layout, vips: [...look.layout.vips, '192.0.2.11'] } }
+    const snapshot = snapshotOf(release, 'healthy')
+    expect(await checkGenerated(snapshot, options, host.probes)).toEqual([])
+    const grown = {
+      ...snapshot,
+      layout: { ...snapshot.layout, vips: [...snapshot.layout.vips, '192.0.2.11'] },
+    }
     expect(JSON.stringify(await checkGenerated(grown, options, host.probes))).toContain(
       `lvs-checks objects nagios --site ${siteFile} -o /etc/lvs-checks/nagios`,
     )
@@ -200,7 +203,7 @@ describe.each(takeSample(releasesWith('looks'), 4))('%s', release => {
 
   test('its history is listed, --at opens it, and a new look continues it', async () => {
     using host = upgrade(release)
-    const time = lookOf(release, 'repaired').ended + 60_000
+    const time = snapshotOf(release, 'repaired').ended + 60_000
     vi.setSystemTime(time)
     const list = async () => JSON.parse((await host.status('--history', '--output', 'json')).stdout).histories
     const [{ cluster, incidents }] = await list()
@@ -212,15 +215,15 @@ describe.each(takeSample(releasesWith('looks'), 4))('%s', release => {
     const { stdout, exitCode } = await host.status('--at', incidents[0].start)
     expect([exitCode, stdout]).toEqual([2, expect.stringContaining('port 80 of 192.0.2.10')])
 
-    const again = { ...lookOf(release, 'one-outage'), began: time - 1_000, ended: time }
-    await recordLook(again, readOptions(), host.probes)
+    const again = { ...snapshotOf(release, 'one-outage'), began: time - 1_000, ended: time }
+    await recordSnapshot(again, readOptions(), host.probes)
     expect(await list()).toMatchObject([{ incidents: { length: incidents.length + 1 } }])
   })
 
   test('its stored certificates are still known', async () => {
     using host = upgrade(release)
     const { lastCertificates } = await recallCertificates(
-      lookOf(release, 'healthy'),
+      snapshotOf(release, 'healthy'),
       readOptions(),
       host.probes,
     )
@@ -233,7 +236,7 @@ describe.each(takeSample(releasesWith('looks'), 4))('%s', release => {
     using host = upgrade(release)
     const readShared = (name = '') => readFileSync(join(host.own, name), 'utf8').split('\n')
     const [, , look = ''] = readShared(readdirSync(host.own).find(name => name.startsWith('look-')))
-    expect(openLook(look.replace(/^\d+ /, '')).layout.name).toBe('shop')
+    expect(openSnapshot(look.replace(/^\d+ /, '')).layout.name).toBe('shop')
 
     const options = readOptions('--shared', '70')
     const place = findOutputs(options, '192.0.2.2')
@@ -267,7 +270,7 @@ describe.each(takeSample(releasesWith('looks'), 4))('%s', release => {
 })
 
 describe.each(releasesWith('director/door'))('the past that %s has stored', release => {
-  const repaired = lookOf(release, 'repaired')
+  const repaired = snapshotOf(release, 'repaired')
   const time = repaired.ended + 1_000
   const deadline = { ...makeManualDeadline(), today: () => time }
   const next: Snapshot = {
@@ -305,10 +308,10 @@ describe.each(releasesWith('director/door'))('the past that %s has stored', rele
   })
 
   test('its saved look still knows when its troubles began', () => {
-    const cluster = makeCluster(lookOf(release, 'two-outages'))
+    const cluster = makeCluster(snapshotOf(release, 'two-outages'))
     expect(cluster.sightings.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['fault', 'outage']))
     expect(cluster.settings.findGoodLook(cluster.problems)?.time).toBeLessThan(
-      lookOf(release, 'one-outage').ended,
+      snapshotOf(release, 'one-outage').ended,
     )
   })
 

@@ -2,7 +2,7 @@ import { posix } from 'node:path'
 import { expect, test } from 'vitest'
 import { loadScenarios } from '../../lab/runner/catalog.ts'
 import { listFailures } from '../../lab/runner/predictions.ts'
-import { readLook } from '../../lab/runner/recorded.ts'
+import { readSnapshot } from '../../lab/runner/recorded.ts'
 import { testRecordings } from '../../lab/runner/tests.ts'
 import { takeSample } from '../../support/sweep.ts'
 
@@ -19,5 +19,5 @@ test.each(
   const played = own.flatMap(({ expect: { prediction } }) =>
     prediction && 'failure' in prediction ? prediction.failure : [],
   )
-  expect([...(await listFailures(readLook(healthy))).keys()].toSorted()).toEqual(played.toSorted())
+  expect([...(await listFailures(readSnapshot(healthy))).keys()].toSorted()).toEqual(played.toSorted())
 })

@@ -22,9 +22,9 @@ import { parseTable } from '../../../lib/checks/parsers/ipvs/parse-table.ts'
 import { removePasted } from '../../../lib/checks/parsers/ipvs/pasted.ts'
 import { isRulesFile, isScript, parseRulesFile } from '../../../lib/checks/parsers/ipvs/rules-file.ts'
 import { findSecret } from '../../../lib/checks/vip-service/http/gather/secret-line.ts'
+import { compareDirectors } from '../../../lib/cluster/collect/compare-directors.ts'
 import { findRights } from '../../../lib/cluster/commands/door/fixed-commands.ts'
 import { parseRequest } from '../../../lib/cluster/commands/door/reader.ts'
-import { compareDirectors } from '../../../lib/cluster/look/compare-directors.ts'
 import { readSite } from '../../../lib/cluster/site/file/read-site.ts'
 import { emptySite } from '../../../lib/cluster/site/file/site.ts'
 import { clusterOptions } from '../../../lib/cluster/site/options/options.ts'
@@ -49,7 +49,7 @@ import { httpAnswer } from './http.ts'
 import { logFormat } from './log-format.ts'
 import { predictionTargets } from './predictions.ts'
 import { resources } from './resources.ts'
-import { savedLookTarget } from './saved-looks.ts'
+import { savedSnapshotTarget } from './saved-snapshots.ts'
 import { settings } from './settings.ts'
 import { host, readFixtures, root, type Target } from './target.ts'
 import { typedHost } from './typed-host.ts'
@@ -135,7 +135,7 @@ export async function listParsers(): Promise<Target[]> {
     ...descriptions,
     ...macros,
     ...predictionTargets,
-    savedLookTarget,
+    savedSnapshotTarget,
     ...historyTargets,
   ]
 }

@@ -10,12 +10,12 @@ import { joinMoment } from '#site/options/moment.ts'
 import { type ClusterOptions, clusterOptions } from '#site/options/options.ts'
 import { Refusal } from '#site/options/refusal.ts'
 import { expandWords } from '#site/options/typed-words.ts'
-import type { SavedLook } from '#wire/saved-look.ts'
-import { type Asking, takeLooks } from '../status/answer.ts'
-import { formatRefusal, loadLooks } from '../status/from.ts'
+import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
+import { type Asking, takeSnapshots } from '../status/answer.ts'
+import { formatRefusal, loadSnapshots } from '../status/from.ts'
 import { withProgress } from '../status/progress.ts'
 import { listSiteFiles } from '../status/site-files.ts'
-import { compareHosts, compareWithDisk, compareWithLook, compareWithTime, type Diff } from './compare.ts'
+import { compareHosts, compareWithDisk, compareWithSnapshot, compareWithTime, type Diff } from './compare.ts'
 import { type DiffOptions, diffHelp, diffOptions } from './options.ts'
 import { renderJson, renderText } from './output.ts'
 
@@ -44,8 +44,10 @@ async function listDiffs(values: DiffOptions, signal: AbortSignal, program: Aski
   const { options, names } = await separateNames(values, program)
   const load = async (file: string | undefined): Promise<Cluster[]> =>
     toClusters(
-      (await loadLooks({ from: file, at }, options, program, Date.now())) ??
-        (await withProgress(values.output, progress => takeLooks(options, signal, { ...program, progress }))),
+      (await loadSnapshots({ from: file, at }, options, program, Date.now())) ??
+        (await withProgress(values.output, progress =>
+          takeSnapshots(options, signal, { ...program, progress }),
+        )),
       names,
     )
   const earlier: Cluster[] | undefined = from.length === 2 ? await load(from[0]) : undefined
@@ -65,7 +67,7 @@ async function listDiffs(values: DiffOptions, signal: AbortSignal, program: Aski
       const old: Cluster | undefined = earlier.find(({ name }) => name === cluster.name)
       if (old === undefined)
         throw new Refusal(`the first look does not have the cluster ${quote(cluster.name)}`)
-      return [...hosts.map(host => compareWithLook(host, old, cluster, all)), ...ofDisk]
+      return [...hosts.map(host => compareWithSnapshot(host, old, cluster, all)), ...ofDisk]
     }
     if (since !== undefined) {
       const time: number = since(cluster.ended)
@@ -101,9 +103,9 @@ async function separateNames(
 }
 
 /** Those that have all these hosts. @throws Refusal */
-function toClusters(found: SavedLook | string, names: readonly string[]): Cluster[] {
+function toClusters(found: SavedSnapshot | string, names: readonly string[]): Cluster[] {
   if (typeof found === 'string') throw new Refusal(found)
-  const all: Cluster[] = [found.look, ...(found.others ?? [])].map(look => makeCluster(look))
+  const all: Cluster[] = [found.look, ...(found.others ?? [])].map(snapshot => makeCluster(snapshot))
   if (all.some(({ isOneHost, settings }) => isOneHost && settings.listHosts().length === 0))
     throw new Refusal('one host alone has nothing to compare', [
       fix('Use --site FILE, or name the directors', 'lvs-checks diff lvs1 lvs2 --ssh'),

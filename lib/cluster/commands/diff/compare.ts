@@ -61,7 +61,12 @@ export function compareWithTime(host: string, time: number, cluster: Cluster, sh
   }
 }
 
-export function compareWithLook(host: string, earlier: Cluster, cluster: Cluster, showsAll: boolean): Diff {
+export function compareWithSnapshot(
+  host: string,
+  earlier: Cluster,
+  cluster: Cluster,
+  showsAll: boolean,
+): Diff {
   const silent = [earlier, cluster].flatMap(each => findSilence(host, each)).slice(0, 1)
   const found =
     silent.length > 0

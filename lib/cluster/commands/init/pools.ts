@@ -4,7 +4,7 @@ import { hasServer, type Pool, splitAddress, type Tree } from '@lvs/checks/balan
 import { isOfLoopback, shortenKey } from '@lvs/checks/core'
 import { withinSeconds } from '@lvs/plugin'
 import type { Context } from '#agent/run-check.ts'
-import { callAgent } from '#look/transport.ts'
+import { callAgent } from '#collect/transport.ts'
 import type { Director } from '#site/file/directors.ts'
 import type { Site } from '#site/file/site.ts'
 import { agentCommands, agentWords } from '#site/options/agent-commands.ts'

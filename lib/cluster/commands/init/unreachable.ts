@@ -1,7 +1,7 @@
 import { addressesOf, familyOf, networkOf } from '@lvs/checks/core'
 import type { Probes } from '@lvs/checks/probe'
 import { type Deadline, withinSeconds } from '@lvs/plugin'
-import { listJumps } from '#look/jump-host.ts'
+import { listJumps } from '#collect/jump-host.ts'
 import { runInTurns } from '#probe/concurrency.ts'
 import { usualPrefix } from '#simulation/ipvs/gateways.ts'
 import type { VirtualService } from '#site/file/directors.ts'

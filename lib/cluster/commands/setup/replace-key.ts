@@ -1,7 +1,7 @@
 import { isIP } from 'node:net'
 import { fix } from '@lvs/checks/core'
 import { quoteWord } from '@lvs/plugin/text'
-import { listJumps } from '#look/jump-host.ts'
+import { listJumps } from '#collect/jump-host.ts'
 import { findSshPort, findSshUser } from '#site/file/ssh-login.ts'
 import { Refusal } from '#site/options/refusal.ts'
 import { newKeySteps } from '../ssh/authorized-keys.ts'

@@ -1,5 +1,5 @@
 import { quoteWord, quoteWords } from '@lvs/plugin/text'
-import { listJumps } from '#look/jump-host.ts'
+import { listJumps } from '#collect/jump-host.ts'
 import type { Site } from '#site/file/site.ts'
 import { locateHostKeys, setupFolder, setupUser } from '#site/file/ssh-login.ts'
 import { newKeySteps, oldKeySteps } from './authorized-keys.ts'

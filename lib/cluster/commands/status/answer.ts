@@ -6,10 +6,10 @@ import { joinWords, plural, quoteWord } from '@lvs/plugin/text'
 import type { Loaders, Progress } from '#agent/run-check.ts'
 import { describeFailure } from '#agent/summarize.ts'
 import { gatherCluster } from '#gather.ts'
-import { makeFailedLook } from '#model/normalize/layout.ts'
+import { makeFailedSnapshot } from '#model/normalize/layout.ts'
 import { type ClusterOptions, namesCluster, validateCluster } from '#site/options/options.ts'
-import type { Snapshot } from '#wire/look.ts'
-import type { SavedLook } from '#wire/saved-look.ts'
+import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import { describeStranger } from './from.ts'
 import type { Monitor } from './history/find.ts'
 import { chooseSiteFiles, listSiteFiles, nameAfterFile } from './site-files.ts'
@@ -26,11 +26,11 @@ export interface Asking extends Monitor {
  * Checks what the options name. If they name nothing: this host if it is a director or a real server, otherwise the clusters
  * of all site files. Returns a sentence if the options are wrong.
  */
-export async function takeLooks(
+export async function takeSnapshots(
   options: ClusterOptions,
   signal: AbortSignal,
   asking: Asking,
-): Promise<SavedLook | string> {
+): Promise<SavedSnapshot | string> {
   const isNamed = namesCluster(options) || options.call.length > 0
   const found = isNamed ? undefined : await listSiteFiles(asking.siteFolder, asking.probes)
   if (found === undefined || (found.ok && found.value.length === 0))
@@ -52,7 +52,7 @@ async function askOne(
   remarks: readonly string[],
   signal: AbortSignal,
   asking: Asking,
-): Promise<SavedLook | string> {
+): Promise<SavedSnapshot | string> {
   const problem = validateCommon(options) ?? validateCluster(options)
   if (problem !== undefined) return problem
   return { look: await gather(options, signal, asking), remarks }
@@ -63,7 +63,7 @@ async function askSites(
   options: ClusterOptions,
   signal: AbortSignal,
   asking: Asking,
-): Promise<SavedLook | string> {
+): Promise<SavedSnapshot | string> {
   const problem = validateCommon(options) ?? validateCluster({ ...options, site: paths[0] })
   if (problem !== undefined) return problem
   // Each cluster takes its own hosts from a list of downtimes, but would refuse the others in --planned.
@@ -71,8 +71,8 @@ async function askSites(
   const all = await Promise.all(paths.map(site => gather({ ...shared, site }, signal, asking)))
   const stranger = describeStranger(options, all)
   if (stranger !== undefined) return stranger
-  const [look, ...others] = nameClusters(all, paths)
-  return look === undefined ? 'no site file is given' : { look, others }
+  const [snapshot, ...others] = nameClusters(all, paths)
+  return snapshot === undefined ? 'no site file is given' : { look: snapshot, others }
 }
 
 /** A cluster is named after its file if it was not checked, or if another one has the same name. */
@@ -108,22 +108,22 @@ function mentionSiteFiles(paths: readonly string[]): string {
 
 function describeUnreadable({ text, kind, hint }: Failure): Snapshot {
   const actions = kind === 'denied' ? [fix('Run this as root'), ...(hint ?? [])] : hint
-  return makeFailedLook('lvs', describeFailure(text, actions), Date.now())
+  return makeFailedSnapshot('lvs', describeFailure(text, actions), Date.now())
 }
 
 async function gather(options: ClusterOptions, signal: AbortSignal, asking: Asking): Promise<Snapshot> {
-  const look = await gatherInTime(options, signal, asking)
+  const snapshot = await gatherInTime(options, signal, asking)
   const { recording, probes } = asking
-  if (recording === undefined || signal.aborted || !namesCluster(options)) return look
-  const { recordLook } = await import('#history.ts')
+  if (recording === undefined || signal.aborted || !namesCluster(options)) return snapshot
+  const { recordSnapshot } = await import('#history.ts')
   const pause = recording.interval ?? (await findPause(options, probes))
-  const { watchStore } = await import('#look/unstored.ts')
+  const { watchStore } = await import('#collect/unstored.ts')
   return watchStore(probes, false, async watched => {
-    await recordLook(look, options, watched, {
+    await recordSnapshot(snapshot, options, watched, {
       recorder: 'status',
       interval: Math.max(pause, options.timeout),
     })
-    return look
+    return snapshot
   })
 }
 
@@ -153,7 +153,7 @@ async function gatherInTime(
     const problem = describeFailure(`the checks did not finish within ${options.timeout} s`, [
       fix('Use a larger -t'),
     ])
-    return facts ?? makeFailedLook(options.cluster ?? 'lvs', problem, began, deadline.today())
+    return facts ?? makeFailedSnapshot(options.cluster ?? 'lvs', problem, began, deadline.today())
   } finally {
     deadline.stop()
   }

@@ -23,10 +23,10 @@ import {
   statusOptions,
 } from '#site/options/options.ts'
 import { expandWords } from '#site/options/typed-words.ts'
-import type { SavedLook } from '#wire/saved-look.ts'
+import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
 import { adviseSudo } from './advise-sudo.ts'
-import { type Asking, takeLooks } from './answer.ts'
-import { formatRefusal, loadLooks, mentionMoment } from './from.ts'
+import { type Asking, takeSnapshots } from './answer.ts'
+import { formatRefusal, loadSnapshots, mentionMoment } from './from.ts'
 import { statusHelp } from './help.ts'
 import { renderStatusJson, renderStatusMetrics } from './output/data.ts'
 import { makeAnswer, type StatusResult } from './output/status.ts'
@@ -73,7 +73,7 @@ export async function runStatus(
   const renderNextPage = startPages(values)
   for (let isFirst = true; ; isFirst = false) {
     const began = Date.now()
-    const found = await findLooks(values, options, signal, { ...program, isForPage, recording }, began)
+    const found = await findSnapshots(values, options, signal, { ...program, isForPage, recording }, began)
     if (signal.aborted) break
     if (typeof found === 'string') return refuse(found)
     const taken = { ...found, since: values.since ?? found.since }
@@ -113,16 +113,16 @@ export async function runStatus(
 }
 
 /** Returns a sentence if the options or the file are wrong. */
-async function findLooks(
+async function findSnapshots(
   values: StatusOptions,
   options: ClusterOptions,
   signal: AbortSignal,
   asking: Asking,
   now: number,
-): Promise<SavedLook | string> {
+): Promise<SavedSnapshot | string> {
   return (
-    (await loadLooks(values, options, asking, now).catch(formatRefusal)) ??
-    withProgress(values.output, progress => takeLooks(options, signal, { ...asking, progress }))
+    (await loadSnapshots(values, options, asking, now).catch(formatRefusal)) ??
+    withProgress(values.output, progress => takeSnapshots(options, signal, { ...asking, progress }))
   )
 }
 
@@ -140,10 +140,10 @@ function validatePast(values: StatusOptions): string | undefined {
 }
 
 /** Returns the looks as --from will read them, so that both answers are the same. */
-async function save(path: string, taken: SavedLook): Promise<{ looks: SavedLook; failure?: string }> {
-  const { readSavedLook, writeSavedLook } = await import('#wire/saved-look.ts')
-  const text = writeSavedLook(taken)
-  const read = readSavedLook(text)
+async function save(path: string, taken: SavedSnapshot): Promise<{ looks: SavedSnapshot; failure?: string }> {
+  const { readSavedSnapshot, writeSavedSnapshot } = await import('#wire/saved-snapshot.ts')
+  const text = writeSavedSnapshot(taken)
+  const read = readSavedSnapshot(text)
   if (!read.ok) return { looks: taken, failure: `cannot write ${quote(path)}: ${read.text}` }
   return { looks: read.value, failure: replaceFile(path, text, 'private') }
 }

@@ -3,13 +3,13 @@
 import { type Probes, readTextFile } from '@lvs/checks/probe'
 import type { Result } from '@lvs/plugin/runner'
 import { advise, formatHint, quote } from '@lvs/plugin/text'
+import { findPlannedHosts } from '#collect/planned-hosts.ts'
 import { formatTime } from '#core/time.ts'
-import { findPlannedHosts } from '#look/planned-hosts.ts'
 import { formatSpan } from '#site/options/moment.ts'
 import type { ClusterOptions, StatusOptions } from '#site/options/options.ts'
 import { Refusal } from '#site/options/refusal.ts'
-import type { Snapshot } from '#wire/look.ts'
-import type { SavedLook } from '#wire/saved-look.ts'
+import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import type { Monitor } from './history/find.ts'
 
 const asking = [
@@ -29,53 +29,53 @@ export type Past = Pick<StatusOptions, 'from' | 'at'>
  * The looks in a file or in the history, with the options that change their answer. undefined if the question is about the present.
  * @throws Refusal
  */
-export async function loadLooks(
+export async function loadSnapshots(
   { from, at }: Past,
   options: ClusterOptions,
   program: Monitor,
   now: number,
-): Promise<SavedLook | undefined> {
+): Promise<SavedSnapshot | undefined> {
   if (from !== undefined && at !== undefined) throw new Refusal('use only one of --from and --at')
-  if (from !== undefined) return chooseLooks(await readLooks(from, options, program.probes), options)
+  if (from !== undefined) return chooseSnapshots(await readSnapshots(from, options, program.probes), options)
   if (at === undefined) return undefined
   if (options.call.length > 0) throw new Refusal('--at asks no host: remove --call')
-  const { loadLooksAt } = await import('./history/at.ts')
-  return chooseLooks(await loadLooksAt(at, options, program, now), { ...options, cluster: undefined })
+  const { loadSnapshotsAt } = await import('./history/at.ts')
+  return chooseSnapshots(await loadSnapshotsAt(at, options, program, now), { ...options, cluster: undefined })
 }
 
-async function readLooks(path: string, options: ClusterOptions, probes: Probes): Promise<SavedLook> {
+async function readSnapshots(path: string, options: ClusterOptions, probes: Probes): Promise<SavedSnapshot> {
   const needless = asking.find(name => [options[name] || []].flat().length > 0)
   if (needless !== undefined)
     throw new Refusal(
       `--from asks no host: remove ${needless === 'config' ? 'the directors' : `--${needless}`}`,
     )
   // Not imported: the schema would slow down each other run.
-  const { readSavedLook, savedLookLimit } = await import('#wire/saved-look.ts')
-  const text = await readTextFile(path, savedLookLimit, probes)
+  const { readSavedSnapshot, savedSnapshotLimit } = await import('#wire/saved-snapshot.ts')
+  const text = await readTextFile(path, savedSnapshotLimit, probes)
   if (!text.ok) throw new Refusal(`--from: ${text.text}`, text.hint)
-  const read = readSavedLook(text.value)
+  const read = readSavedSnapshot(text.value)
   if (!read.ok) throw new Refusal(`cannot use ${quote(path)}: ${read.text}`, read.hint)
   return read.value
 }
 
-function chooseLooks(saved: SavedLook, options: ClusterOptions): SavedLook {
+function chooseSnapshots(saved: SavedSnapshot, options: ClusterOptions): SavedSnapshot {
   const all = [saved.look, ...(saved.others ?? [])]
   const chosen = all.filter(({ layout }) => layout.name === (options.cluster ?? layout.name))
   const stranger = describeStranger(options, chosen)
-  const [look, ...others] = chosen.map(each => addOptions(each, options))
-  if (look === undefined) {
+  const [snapshot, ...others] = chosen.map(each => addOptions(each, options))
+  if (snapshot === undefined) {
     const names: string[] = all.map(({ layout }) => layout.name)
     const advice = advise(options.cluster ?? '', names)
     throw new Refusal(`--cluster: unknown cluster ${quote(options.cluster ?? '')}, ${advice}`)
   }
   if (stranger !== undefined) throw new Refusal(stranger)
-  return { ...saved, look, others: saved.others && others }
+  return { ...saved, look: snapshot, others: saved.others && others }
 }
 
 /** A person must not take a saved answer for the present one. With --from, programs get the same bytes as from the live run. */
 export function mentionMoment(
   result: Result,
-  { look, others }: SavedLook,
+  { look, others }: SavedSnapshot,
   { from, at, output, colour }: Past & { readonly output: string; readonly colour: boolean },
   now: number,
 ): Result {
@@ -89,24 +89,32 @@ export function mentionMoment(
 }
 
 function addOptions(
-  look: Snapshot,
+  snapshot: Snapshot,
   { planned, preference, 'leader-script': scripts }: ClusterOptions,
 ): Snapshot {
-  if (planned.length + preference.length + scripts.length === 0) return look
-  const found = findPlannedHosts({ planned: [], downtimes: [...(look.planned ?? []), ...planned] }, look)
-  const leaderScripts = [...(look.leaderScripts ?? []), ...scripts]
-  return { ...look, ...found, leaderScripts, preferences: [...(look.preferences ?? []), ...preference] }
+  if (planned.length + preference.length + scripts.length === 0) return snapshot
+  const found = findPlannedHosts(
+    { planned: [], downtimes: [...(snapshot.planned ?? []), ...planned] },
+    snapshot,
+  )
+  const leaderScripts = [...(snapshot.leaderScripts ?? []), ...scripts]
+  return {
+    ...snapshot,
+    ...found,
+    leaderScripts,
+    preferences: [...(snapshot.preferences ?? []), ...preference],
+  }
 }
 
 /** A sentence about the first host of --planned that none of these looks has. */
 export function describeStranger(
   { planned }: ClusterOptions,
-  looks: readonly Snapshot[],
+  snapshots: readonly Snapshot[],
 ): string | undefined {
-  const lacks = (look: Snapshot, host: string): boolean =>
-    look.problem === undefined &&
-    findPlannedHosts({ planned: [host], downtimes: [] }, look).problem !== undefined
-  const stranger = planned.find(host => looks.every(look => lacks(look, host)))
+  const lacks = (snapshot: Snapshot, host: string): boolean =>
+    snapshot.problem === undefined &&
+    findPlannedHosts({ planned: [host], downtimes: [] }, snapshot).problem !== undefined
+  const stranger = planned.find(host => snapshots.every(snapshot => lacks(snapshot, host)))
   if (stranger === undefined) return undefined
   return `--planned: unknown host ${quote(stranger)}, lvs-checks status -v shows their names`
 }

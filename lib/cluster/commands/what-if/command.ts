@@ -14,11 +14,11 @@ import { joinMoment } from '#site/options/moment.ts'
 import { type ClusterOptions, clusterOptions, namesCluster, validateCluster } from '#site/options/options.ts'
 import { Refusal } from '#site/options/refusal.ts'
 import { expandWords } from '#site/options/typed-words.ts'
-import { askWhatIf, type Predicted, predictFromLook } from '#what-if.ts'
-import type { SavedLook } from '#wire/saved-look.ts'
+import { askWhatIf, type Predicted, predictFromSnapshot } from '#what-if.ts'
+import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
 import { adviseSudo } from '../status/advise-sudo.ts'
 import type { CommandContext } from '../status/command.ts'
-import { loadLooks, mentionMoment } from '../status/from.ts'
+import { loadSnapshots, mentionMoment } from '../status/from.ts'
 import { withProgress } from '../status/progress.ts'
 import { chooseSiteFiles, listSiteFiles, nameAfterFile } from '../status/site-files.ts'
 import { whatIfHelp } from './help.ts'
@@ -44,7 +44,7 @@ export async function runWhatIf(
     if (mistake !== undefined) throw new Refusal(mistake)
     const given = { ...defaultsOf({ ...commonOptions, ...clusterOptions }), ...values, help: undefined }
     const now = Date.now()
-    const saved = await loadLooks(values, given, program, now)
+    const saved = await loadSnapshots(values, given, program, now)
     const forecast = await ask(values, given, saved, signal, program)
     const style = {
       colour: program.colour,
@@ -72,7 +72,7 @@ export async function runWhatIf(
 async function ask(
   values: WhatIfOptions,
   given: ClusterOptions,
-  saved: SavedLook | undefined,
+  saved: SavedSnapshot | undefined,
   signal: AbortSignal,
   program: CommandContext,
 ): Promise<Predicted> {
@@ -93,7 +93,7 @@ async function ask(
     const forecast = await withProgress(values.output, progress => {
       const context = { checks, probes, deadline, progress }
       return Promise.race([
-        saved ? predictFromLook(values, saved.look, context) : askWhatIf(values, options, context),
+        saved ? predictFromSnapshot(values, saved.look, context) : askWhatIf(values, options, context),
         deadline.overdue,
       ])
     })

@@ -16,7 +16,7 @@ import {
 import { joinWords, quoteWord, say } from '@lvs/plugin/text'
 import { report } from '#rules/cluster.ts'
 import type { Finding } from '#rules/findings.ts'
-import type { Snapshot, VipNeighbour } from '#wire/look.ts'
+import type { Snapshot, VipNeighbour } from '#wire/snapshot.ts'
 import type { Facts } from '../facts.ts'
 import { toProblem } from '../normalize/findings.ts'
 import type { Director, Vip } from '../parts.ts'

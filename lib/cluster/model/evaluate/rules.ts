@@ -3,7 +3,7 @@
 import { addressesOf } from '@lvs/checks/core'
 import { namesOf } from '#core/lists.ts'
 import { report } from '#rules/cluster.ts'
-import type { Snapshot } from '#wire/look.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import type { Facts } from '../facts.ts'
 import { listDrops } from '../filtered-adverts.ts'
 import { readSent, toProblem } from '../normalize/findings.ts'

@@ -17,7 +17,7 @@ import {
 import { joinWords, say, withVerb } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import { hasTrait } from '#rules/rule-index.ts'
-import type { Snapshot } from '#wire/look.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import {
   findLimits,
   findLoss,

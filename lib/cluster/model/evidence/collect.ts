@@ -3,7 +3,7 @@
 import { findLinks } from '#rules/rule-index.ts'
 import { groupRequests } from '#site/plan/address-index.ts'
 import type { Report } from '#wire/answer.ts'
-import type { Snapshot } from '#wire/look.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import { findProgramOfTree } from '../hosts.ts'
 import type { OwnTree, Parts, Service, Vip } from '../parts.ts'
 import { findLimits, listActiveTrees, listSeen } from '../traffic.ts'

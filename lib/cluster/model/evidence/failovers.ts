@@ -3,7 +3,7 @@
 import { orderBy } from '@lvs/checks/core'
 import { clusterFiles } from '#probe/stored-files.ts'
 import type { Failover, HostSums } from '#wire/failovers.ts'
-import type { Snapshot } from '#wire/look.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import type { Parts, Service } from '../parts.ts'
 import { sumHosts } from '../settings/sums.ts'
 import type { Evidence, Handover, Precedent } from './evidence.ts'

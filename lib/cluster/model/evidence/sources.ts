@@ -3,7 +3,7 @@
 import { listServing, type SourceReport } from '@lvs/checks/balancers'
 import { namesOf } from '#core/lists.ts'
 import type { Report, View } from '#wire/answer.ts'
-import type { Snapshot } from '#wire/look.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import type { Parts, Service } from '../parts.ts'
 import type { HostSource } from './evidence.ts'
 

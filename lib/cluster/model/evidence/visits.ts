@@ -1,6 +1,6 @@
 /** Turns our requests to websites into entries. Most answers come from earlier snapshots. */
 
-import type { Snapshot } from '#wire/look.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import { findLoss, intervals, ratePage } from '#wire/website-answers.ts'
 import type { Visit, WebsiteAnswer } from '#wire/websites.ts'
 import type { Coverage, Entry, KeyedEntry } from './evidence.ts'

@@ -2,7 +2,7 @@
 
 import type { LocalService, View } from '#wire/answer.ts'
 import { listSightings } from '#wire/floating.ts'
-import type { Snapshot } from '#wire/look.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 
 /** A FloatingRole is the true role of one director, for one service on such an address. */
 export interface FloatingRole {

@@ -7,7 +7,7 @@ import type { Finding } from '#rules/findings.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { Report } from '#wire/answer.ts'
 import type { Lapse } from '#wire/lapse.ts'
-import type { Snapshot } from '#wire/look.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 
 type Of<Kind extends Lapse['kind']> = Extract<Lapse, { readonly kind: Kind }>
 

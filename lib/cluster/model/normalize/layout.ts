@@ -6,7 +6,7 @@ import { describeFailure } from '#agent/summarize.ts'
 import { translateKey } from '#simulation/ipvs/twins.ts'
 import { emptyLayout, listServices } from '#site/plan/layout.ts'
 import type { Layout } from '#wire/layout.ts'
-import type { Snapshot, Source } from '#wire/look.ts'
+import type { Snapshot, Source } from '#wire/snapshot.ts'
 
 export function readLayout(snapshot: Snapshot): Layout {
   const { directors, services } = readOwnServers(snapshot)
@@ -72,7 +72,7 @@ export function findDuplicateHost({ sources = [] }: Snapshot): Snapshot['problem
 }
 
 /** The look of a run that has checked nothing. */
-export function makeFailedLook(
+export function makeFailedSnapshot(
   name: string,
   problem: Snapshot['problem'],
   began: number,

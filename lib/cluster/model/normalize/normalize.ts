@@ -2,8 +2,8 @@
 
 import { AddressIndex } from '#site/plan/address-index.ts'
 import type { Report } from '#wire/answer.ts'
-import type { Snapshot } from '#wire/look.ts'
 import { upgradeReport } from '#wire/older-facts.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import { collectEvidence } from '../evidence/collect.ts'
 import type { Evidence } from '../evidence/evidence.ts'
 import type { Facts } from '../facts.ts'
@@ -15,7 +15,7 @@ import { indexVips } from '../vips.ts'
 import { readFindings } from './findings.ts'
 import { applyRoles, type FloatingRole, listFloatingRoles } from './floating-roles.ts'
 import { readLapses } from './lapses.ts'
-import { findDuplicateHost, makeFailedLook, readLayout } from './layout.ts'
+import { findDuplicateHost, makeFailedSnapshot, readLayout } from './layout.ts'
 import { listResults } from './out-of-reach.ts'
 
 export function normalize(taken: Snapshot): Facts {
@@ -28,7 +28,8 @@ export function normalize(taken: Snapshot): Facts {
 
 function readSnapshot(taken: Snapshot, roles: readonly FloatingRole[]): Snapshot {
   const duplicate: Snapshot['problem'] = findDuplicateHost(taken)
-  if (duplicate !== undefined) return makeFailedLook(taken.layout.name, duplicate, taken.began, taken.ended)
+  if (duplicate !== undefined)
+    return makeFailedSnapshot(taken.layout.name, duplicate, taken.began, taken.ended)
   const answering = new Set(taken.views.map(({ host }) => host))
   // Only ssh knows the aliases of its configuration.
   const isOfAlias = ({ host, observed }: Report): boolean =>

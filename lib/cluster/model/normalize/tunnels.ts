@@ -2,7 +2,7 @@ import { familyOf, uniqueBy } from '@lvs/checks/core'
 import type { Device, Tunnelled } from '@lvs/checks/facts'
 import type { Finding } from '#rules/findings.ts'
 import type { View } from '#wire/answer.ts'
-import type { Snapshot } from '#wire/look.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import type { Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 

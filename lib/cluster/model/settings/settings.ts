@@ -7,11 +7,11 @@ import { namesOf } from '#core/lists.ts'
 import { markTime, wordOfSetting } from '#core/setting-values.ts'
 import { compareSettings, type Identities } from '#parsers/settings/compare.ts'
 import type { Certificate } from '#wire/certificate.ts'
-import type { Snapshot } from '#wire/look.ts'
 import { updateName } from '#wire/settings/names.ts'
 import { type Change, packSettings, type SectionDifference, Unpacker } from '#wire/settings/pack.ts'
-import type { GoodLook, HostPast, Section } from '#wire/settings/schema.ts'
+import type { GoodSnapshot, HostPast, Section } from '#wire/settings/schema.ts'
 import type { Sighting } from '#wire/sightings.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import { listInstanceVips } from '../filtered-adverts.ts'
 import type { Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
@@ -57,7 +57,7 @@ const ofOlderAgent: string = 'version 0.12.0 has read it, which hides more words
 export class ClusterSettings {
   readonly #sent: ReadonlyMap<string, readonly Section[]>
   readonly #pasts: ReadonlyMap<string, HostPast>
-  readonly #goodLooks: ReadonlyMap<string, GoodLook | undefined>
+  readonly #goodLooks: ReadonlyMap<string, GoodSnapshot | undefined>
   readonly #parts: Parts
   readonly #certificates: readonly Certificate[]
   readonly #unpacker = new Unpacker()
@@ -224,7 +224,7 @@ export class ClusterSettings {
   }
 
   /** The last look without any of these problems. undefined if none is known. */
-  findGoodLook(problems: readonly Problem[]): GoodLook | undefined {
+  findGoodLook(problems: readonly Problem[]): GoodSnapshot | undefined {
     const known = this.#goodLooks
     const looks = problems.map(identifyProblem).flatMap(each => (known.has(each) ? [known.get(each)] : []))
     return looks.includes(undefined) ? undefined : looks.sort(orderBy(each => Number(each?.time)))[0]

@@ -3,10 +3,10 @@
 import { type Setting, type SettingKind, unique } from '@lvs/checks/core'
 import { ofHealth } from '#balancers/ipvs/settings.ts'
 import type { HostSums } from '#wire/failovers.ts'
-import type { Snapshot } from '#wire/look.ts'
 import { updateName } from '#wire/settings/names.ts'
 import { Unpacker } from '#wire/settings/pack.ts'
 import type { Section } from '#wire/settings/schema.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 
 /** The first four follow the free memory at the boot. Only root can read the last ones. */
 const unsteady: RegExp = /^max (?:processes|pending signals|locked memory)$|\.sync_qlen_max$|\.bpf_jit_/

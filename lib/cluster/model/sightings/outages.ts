@@ -1,11 +1,11 @@
 /** Counters and logs keep the failures of an outage after its repair. So the monitoring host remembers when it has last seen one. */
 
 import { hasServer, type Pool } from '@lvs/checks/balancers'
-import type { Snapshot } from '#wire/look.ts'
 import { readOlderSightings } from '#wire/older-sightings.ts'
 import { listPools } from '#wire/older-trees.ts'
 import { isCurrent } from '#wire/sighting-times.ts'
 import type { Seen, Sighting } from '#wire/sightings.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 
 /** Returns what earlier runs have seen. */
 export function listEarlierSightings(snapshot: Snapshot, kind: Sighting['kind']): Sighting[] {

@@ -10,7 +10,7 @@ import { listReplicaGaps } from '#model/evaluate/replicas.ts'
 import { nameService } from '#model/names.ts'
 import { listProxyTrees } from '#model/trees.ts'
 import { suggestQuestion, whyUnasked } from '#site/plan/questions.ts'
-import type { Origin } from '#wire/look.ts'
+import type { Origin } from '#wire/snapshot.ts'
 
 /** Each subject once, with its hosts. */
 function listUnchecked(cluster: Cluster): Gap[] {

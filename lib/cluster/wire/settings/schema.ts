@@ -50,14 +50,16 @@ export const hostPastSchema = z.object({
 })
 export type HostPast = TypeOf<typeof hostPastSchema>
 
-export const goodLookSchema = z.object({
+export const goodSnapshotSchema = z.object({
   time,
   /** The directors that had a VIP. */
   active: z.array(name).max(100),
 })
-export type GoodLook = TypeOf<typeof goodLookSchema>
+export type GoodSnapshot = TypeOf<typeof goodSnapshotSchema>
 
-export const onsetsSchema = z.array(z.object({ problem: name, before: goodLookSchema.optional() })).max(500)
+export const onsetsSchema = z
+  .array(z.object({ problem: name, before: goodSnapshotSchema.optional() }))
+  .max(500)
 
 export const pastSchema = z.object({
   hosts: z.array(hostPastSchema),

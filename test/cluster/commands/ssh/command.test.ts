@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { writeRemoteCommand } from '../../../../lib/cluster/look/ssh.ts'
+import { writeRemoteCommand } from '../../../../lib/cluster/collect/ssh.ts'
 import { emptySite } from '../../../../lib/cluster/site/file/site.ts'
 import { agentWords, describeWords } from '../../../../lib/cluster/site/options/agent-commands.ts'
 import { checkOf, wordsOf } from '../../../../lib/cluster/site/options/call.ts'

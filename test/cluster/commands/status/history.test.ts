@@ -6,9 +6,9 @@ import type { Probes } from '../../../../lib/checks/probe/probes.ts'
 import { parts } from '../../../../lib/checks/registry.ts'
 import { runStatus } from '../../../../lib/cluster/commands/status/command.ts'
 import { runWhatIf } from '../../../../lib/cluster/commands/what-if/command.ts'
-import { type Recording, recordLook } from '../../../../lib/cluster/history.ts'
+import { type Recording, recordSnapshot } from '../../../../lib/cluster/history.ts'
 import { historyLimits } from '../../../../lib/cluster/wire/history.ts'
-import type { Snapshot } from '../../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import { makeStore, probesThatAnswer } from '../../../support/probes.ts'
 import { makeFolder } from '../../../support/temporary.ts'
 import { type Director, pair, probesOf, siteFile, stopped, tracking } from '../../lvs-failover/cluster.ts'
@@ -23,7 +23,7 @@ function run(command: typeof runStatus, probes: Probes, ...words: string[]) {
 
 const config = tracking(-60, 'authentication {\nauth_type PASS\nauth_pass s3cr3t\n}')
 
-async function takeLook(
+async function takeSnapshot(
   first: Partial<Director>,
   second: Partial<Director>,
   ...words: string[]
@@ -34,12 +34,12 @@ async function takeLook(
 }
 
 /** One letter for each look of a night. */
-const looks: Record<string, Snapshot> = {
-  o: await takeLook({}, {}),
-  s: await takeLook({}, stopped),
-  u: await takeLook({}, { isSilent: true }),
-  p: await takeLook({}, stopped, '--planned', 'lvs2'),
-  m: await takeLook({ role: 'BACKUP' }, { role: 'MASTER' }),
+const snapshots: Record<string, Snapshot> = {
+  o: await takeSnapshot({}, {}),
+  s: await takeSnapshot({}, stopped),
+  u: await takeSnapshot({}, { isSilent: true }),
+  p: await takeSnapshot({}, stopped, '--planned', 'lvs2'),
+  m: await takeSnapshot({ role: 'BACKUP' }, { role: 'MASTER' }),
 }
 
 const minute = 60_000
@@ -52,9 +52,9 @@ const nothing = probesThatAnswer(failure('missing', 'it does not exist'))
 function makeHost(files: Map<string, string> = new Map()) {
   const store = makeStore(files)
   const root: Probes = { ...nothing, storesOfMonitoring: async () => [store] }
-  const add = (look: Snapshot, time: number, site = siteFile, recording?: Recording) =>
-    recordLook(
-      { ...look, began: time - 1000, ended: time },
+  const add = (snapshot: Snapshot, time: number, site = siteFile, recording?: Recording) =>
+    recordSnapshot(
+      { ...snapshot, began: time - 1000, ended: time },
       { site, config: [], 'ssh-option': [] },
       { ...nothing, store },
       recording,
@@ -66,8 +66,8 @@ function makeHost(files: Map<string, string> = new Map()) {
     /** One look a minute. A space is a minute without one. */
     async play(letters: string, start = night) {
       for (const [at, letter] of [...letters].entries()) {
-        const look = looks[letter]
-        if (look) await add(look, start + at * minute)
+        const snapshot = snapshots[letter]
+        if (snapshot) await add(snapshot, start + at * minute)
       }
       return this
     },
@@ -90,7 +90,9 @@ describe('recording', () => {
   test('two runs at once give one incident, and leave no files behind', async () => {
     const host = await makeHost().play('oo')
     for (const [at, letter] of [...'ssssooo'].entries())
-      await Promise.all([0, 5].map(ms => host.add(looks[letter] as Snapshot, night + (2 + at) * minute + ms)))
+      await Promise.all(
+        [0, 5].map(ms => host.add(snapshots[letter] as Snapshot, night + (2 + at) * minute + ms)),
+      )
     expect(await host.list()).toMatchObject([{ incidents: [{ outcome: 'ended' }] }])
     await host.play('o', night + 9 * minute)
     expect(host.files.size).toBe(8)
@@ -100,7 +102,7 @@ describe('recording', () => {
     const store = { ...nothing.store, list: () => Promise.reject(new Error('broken')) }
     const naming = { site: siteFile, config: [], 'ssh-option': [] }
     const gaps: unknown[] = []
-    await recordLook(looks.o as Snapshot, naming, {
+    await recordSnapshot(snapshots.o as Snapshot, naming, {
       ...nothing,
       store,
       noteGap: gap => gaps.push(gap.reason),
@@ -126,8 +128,8 @@ describe('recording', () => {
     const host = makeHost()
     const text = 'x'.repeat(historyLimits.look)
     for (const [at, letter] of [...'ososos'].entries())
-      await host.add(looks[letter] as Snapshot, night + at * minute, siteFile, { text })
-    await host.add(looks.o as Snapshot, night + 6 * minute, siteFile, { text: `${text}x` })
+      await host.add(snapshots[letter] as Snapshot, night + at * minute, siteFile, { text })
+    await host.add(snapshots.o as Snapshot, night + 6 * minute, siteFile, { text: `${text}x` })
     expect(host.files.size).toBe(historyLimits.bytes / historyLimits.look)
     expect([...host.files.keys()].at(-1)).toContain(`${night + 5 * minute}.json`)
   })
@@ -181,7 +183,7 @@ describe('--at', () => {
   test('a slow pace leaves no gap', async () => {
     const host = makeHost()
     for (const at of [0, 10, 20])
-      await host.add(looks.o as Snapshot, night + at * minute, siteFile, { interval: 600 })
+      await host.add(snapshots.o as Snapshot, night + at * minute, siteFile, { interval: 600 })
     expect((await host.at('03:05')).exitCode).toBe(0)
   })
 
@@ -209,8 +211,12 @@ describe('--at', () => {
 
   test('answers for each cluster, or for the chosen one', async () => {
     const host = await makeHost().play('ooosso')
-    const { layout } = looks.o as Snapshot
-    await host.add({ ...(looks.o as Snapshot), layout: { ...layout, name: 'mail' } }, night, '/srv/post.yaml')
+    const { layout } = snapshots.o as Snapshot
+    await host.add(
+      { ...(snapshots.o as Snapshot), layout: { ...layout, name: 'mail' } },
+      night,
+      '/srv/post.yaml',
+    )
     expect((await host.at('03:03')).stdout).toMatch(/^mail is UNKNOWN: no look covers/m)
     for (const words of [
       ['--cluster', 'mail'],

@@ -3,9 +3,9 @@ import { addRuns, maxRuns, type Runs } from '../../../../lib/cluster/commands/st
 import { toneOf } from '../../../../lib/cluster/commands/status/page/symbols.ts'
 import { listForecasts } from '../../../../lib/cluster/predict/outlook/forecasts.ts'
 import type { Report } from '../../../../lib/cluster/wire/answer.ts'
-import type { Snapshot } from '../../../../lib/cluster/wire/look.ts'
-import { openLook } from '../../../lab/runner/look-files.ts'
-import { readLook } from '../../../lab/runner/recorded.ts'
+import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
+import { readSnapshot } from '../../../lab/runner/recorded.ts'
+import { openSnapshot } from '../../../lab/runner/snapshot-files.ts'
 import { readWallScene } from '../../../lab/wall/wall.ts'
 import { weak } from '../../metrics/scenes.ts'
 import { ask } from '../../pager/support.ts'
@@ -100,8 +100,8 @@ describe('websites on two VIPs', () => {
   })
 
   test('if one director has both VIPs, each card names the other one beside their common numbers', () => {
-    const after: string = readLook('booted/haproxy-websites/fail-lb1')
-    expect(readText(openLook(after)).match(/(?<=shared pools include )\S+/g)).toEqual([
+    const after: string = readSnapshot('booted/haproxy-websites/fail-lb1')
+    expect(readText(openSnapshot(after)).match(/(?<=shared pools include )\S+/g)).toEqual([
       '192.0.2.11:443',
       '192.0.2.10:443',
     ])

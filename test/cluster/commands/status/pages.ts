@@ -8,12 +8,12 @@ import {
   type Runs,
 } from '../../../../lib/cluster/commands/status/page/board.ts'
 import { renderPage } from '../../../../lib/cluster/commands/status/page/page.ts'
-import type { Snapshot } from '../../../../lib/cluster/wire/look.ts'
-import { openLook, readTexts } from '../../../lab/runner/look-files.ts'
+import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
+import { openSnapshot, readTexts } from '../../../lab/runner/snapshot-files.ts'
 
 /** Two directors with HAProxy and one VIP each. The certificate of the shop has 40 days left, and the default one 90. */
 export function readTwoVips(name: 'healthy' | 'shop-down'): Snapshot {
-  return openLook(
+  return openSnapshot(
     readTexts(new URL('../../../fixtures/proxy/two-vips.txt.zst', import.meta.url)).get(name) ?? '',
   )
 }

@@ -2,7 +2,7 @@
 
 import type { TableRow } from '../../../../lib/checks/simulation/situation.ts'
 import type { NamedHost, VirtualService } from '../../../../lib/cluster/wire/layout.ts'
-import type { Snapshot } from '../../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import { healthy } from '../../support.ts'
 
 export function rename(facts: Snapshot, name: string): Snapshot {

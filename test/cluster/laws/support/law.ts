@@ -1,6 +1,6 @@
 /** Runs laws over the recordings, and reports their violations. */
 
-import { openLook } from '../../../lab/runner/look-files.ts'
+import { openSnapshot } from '../../../lab/runner/snapshot-files.ts'
 import { takeSample } from '../../../support/sweep.ts'
 import { Dice } from './dice.ts'
 import { Output } from './output.ts'
@@ -57,7 +57,7 @@ export async function tryLaws(
   for (const { name, text } of isSample
     ? takeSample([...chooseRecordings(selected, laws, seed)], 4)
     : selected) {
-    const output = new Output(openLook(text))
+    const output = new Output(openSnapshot(text))
     for (const law of laws) {
       // A recording gets the same changes, whatever else is selected.
       const dice = new Dice(`${seed} ${name}`)

@@ -4,7 +4,7 @@ import type { SourceReport } from '../../../../lib/checks/balancers/source.ts'
 import type { Traffic } from '../../../../lib/checks/balancers/traffic/traffic.ts'
 import { undescribed } from '../../../../lib/cluster/site/file/directors.ts'
 import type { Report, TrackerState, View } from '../../../../lib/cluster/wire/answer.ts'
-import type { Snapshot } from '../../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import {
   addLapse,
   changeReport,

@@ -1,7 +1,7 @@
 import type { Action } from '../../../../lib/checks/core/action.ts'
 import type { About } from '../../../../lib/checks/core/finding.ts'
 import type { Finding } from '../../../../lib/cluster/rules/findings.ts'
-import type { Snapshot } from '../../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import { formatPhrase } from '../../../../lib/plugin/result/phrase.ts'
 import type { State } from '../../../../lib/plugin/result/state.ts'
 import { Views } from '../../agreement/views.ts'

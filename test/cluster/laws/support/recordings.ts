@@ -1,8 +1,8 @@
 import { globSync, readFileSync } from 'node:fs'
 import { zstdDecompressSync } from 'node:zlib'
-import { readTexts } from '../../../lab/runner/look-files.ts'
 import { findRecordings } from '../../../lab/runner/recorded.ts'
 import { readRecording } from '../../../lab/runner/recordings.ts'
+import { readTexts } from '../../../lab/runner/snapshot-files.ts'
 
 export interface Recording {
   /** Its scenario or its file, and its keys there: `shapes/dr-handbook/vip-off/looks/ssh`. */

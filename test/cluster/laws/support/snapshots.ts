@@ -2,7 +2,7 @@
 
 import type { Report, SentProblem, View } from '../../../../lib/cluster/wire/answer.ts'
 import type { Lapse } from '../../../../lib/cluster/wire/lapse.ts'
-import type { Snapshot } from '../../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import { worst } from '../../../../lib/plugin/result/state.ts'
 
 export function listHolders({ views }: Snapshot): View[] {

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { predictStop } from '../../../../lib/cluster/predict/planned-work.ts'
 import { stateOf } from '../../../../lib/cluster/predict/prediction.ts'
-import type { Snapshot } from '../../../../lib/cluster/wire/look.ts'
-import { openLook } from '../../../lab/runner/look-files.ts'
+import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import { readRecording } from '../../../lab/runner/recordings.ts'
+import { openSnapshot } from '../../../lab/runner/snapshot-files.ts'
 import { Views } from '../../agreement/views.ts'
 import { addProblem, makeProblem, replaceKey } from '../../laws/support/snapshots.ts'
 
-const look = openLook(readRecording('shapes/active-directors/healthy').looks.ssh ?? '')
+const look = openSnapshot(readRecording('shapes/active-directors/healthy').looks.ssh ?? '')
 const predict = (snapshot: Snapshot) =>
   new Views(snapshot).failures.find(({ question }) => question.host === '192.0.2.22')
 

@@ -1,8 +1,8 @@
 /** Compares a recording with its scenario. A live play and a replay pass the same test. */
 import { describeClients } from '../answers.ts'
-import { openLook } from '../look-files.ts'
 import type { Recording } from '../recordings.ts'
 import type { Scenario } from '../scenario.ts'
+import { openSnapshot } from '../snapshot-files.ts'
 import { compareChecks } from './checks.ts'
 import type { Flaw } from './flaw.ts'
 import { comparePrediction } from './prediction.ts'
@@ -38,7 +38,7 @@ export async function listFlaws(scenario: Scenario, recording: Recording): Promi
     ...compareSecrets(scenario, recording),
     ...compareSetup(scenario, recording),
     ...compareChecks(scenario, recording),
-    ...Object.values(looks).flatMap(text => compareStatus(scenario, openLook(text), clients)),
+    ...Object.values(looks).flatMap(text => compareStatus(scenario, openSnapshot(text), clients)),
     ...(await comparePrediction(scenario, recording)),
     ...(followed?.outcome === 'failed' ? [{ text: 'the printed steps fail', detail: followed.note }] : []),
   ]

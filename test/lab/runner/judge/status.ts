@@ -6,7 +6,7 @@ import { renderStatus } from '../../../../lib/cluster/commands/status/output/tex
 import type { Fault } from '../../../../lib/cluster/model/fault.ts'
 import type { Problem } from '../../../../lib/cluster/model/problem.ts'
 import type { Summary } from '../../../../lib/cluster/tell/summary.ts'
-import type { Snapshot } from '../../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import { readCall } from '../../../../lib/plugin/run/call.ts'
 import { withModel } from '../../../cluster/diagnose.ts'
 import type { Clients } from '../recordings.ts'
@@ -16,15 +16,15 @@ import { compareChanges } from './changes.ts'
 import type { Flaw } from './flaw.ts'
 
 export function compareStatus({ expect, topology }: Scenario, saved: Snapshot, clients?: Clients): Flaw[] {
-  const look: Snapshot = withModel(saved)
-  const status = makeStatus(look)
+  const snapshot: Snapshot = withModel(saved)
+  const status = makeStatus(snapshot)
   const output: string = renderStatus(status, { colour: false, isVerbose: false })
   const texts: string[] = [
     ...(listChoices(expect.state).includes(status.state) ? [] : [`the state is ${status.state}`]),
     ...compareCauses(expect, status, topology.judging ?? {}),
     ...compareWords(expect, output, clients),
     ...compareChanges(expect, status, output),
-    ...(expect.mails === 'none' ? listMails(look) : []),
+    ...(expect.mails === 'none' ? listMails(snapshot) : []),
   ]
   return texts.map(text => ({ text, detail: output }))
 }
@@ -90,11 +90,11 @@ export function* compareWords(
   if (failOften && callsServed.test(head)) yield 'it calls the clients served'
 }
 
-function listMails(look: Snapshot): string[] {
+function listMails(snapshot: Snapshot): string[] {
   return ['clients', 'redundancy'].flatMap(about => {
     const call = readCall(check, ['--site', 'shop.yaml', '--about', about])
     if ('exitCode' in call) throw new Error(call.stdout)
-    const { state, rule = 'no rule' } = call.mode.judge(look, call.values)
+    const { state, rule = 'no rule' } = call.mode.judge(snapshot, call.values)
     return state === 'OK' ? [] : `mail: ${about} is ${state} (${rule})`
   })
 }

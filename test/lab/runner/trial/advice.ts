@@ -2,8 +2,8 @@
 
 import type { Action } from '../../../../lib/checks/core/action.ts'
 import { makeStep } from '../../../../lib/cluster/tell/words/steps.ts'
-import type { Snapshot } from '../../../../lib/cluster/wire/look.ts'
-import { writeSavedLook } from '../../../../lib/cluster/wire/saved-look.ts'
+import { writeSavedSnapshot } from '../../../../lib/cluster/wire/saved-snapshot.ts'
+import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import { askWhatIf } from '../answers.ts'
 import { isFix, listTasks, type Names, type Task } from '../follow.ts'
 import type { Topology } from '../topology.ts'
@@ -14,11 +14,15 @@ interface Output {
   readonly predictions?: readonly { readonly concerns: readonly { readonly actions: readonly Action[] }[] }[]
 }
 
-export async function listAdvice(look: Snapshot, names: Names, questions: Questions = [[]]): Promise<Task[]> {
+export async function listAdvice(
+  snapshot: Snapshot,
+  names: Names,
+  questions: Questions = [[]],
+): Promise<Task[]> {
   const tasks = new Map<string, Task>()
   for (const words of questions) {
     const { predictions = [] }: Output = JSON.parse(
-      await askWhatIf(writeSavedLook({ look, remarks: [] }), [...words, '--output', 'json']),
+      await askWhatIf(writeSavedSnapshot({ look: snapshot, remarks: [] }), [...words, '--output', 'json']),
     )
     for (const { actions } of predictions.flatMap(({ concerns }) => concerns)) {
       const steps = actions.map(action => makeStep(action.isAlternative ? 'or' : 'fix it', action, false))

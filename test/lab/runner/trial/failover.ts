@@ -1,6 +1,6 @@
 /** Shows whether the standby still serves the clients after a fix. */
 import { makeCluster } from '../../../../lib/cluster/model/cluster.ts'
-import type { Snapshot } from '../../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import { type Console, runTask } from '../follow.ts'
 import { pause } from '../work.ts'
 
@@ -12,8 +12,8 @@ export interface Failover {
 const maxSeconds: number = 20
 
 /** Stops keepalived on the first director with a VIP, asks a real client, and starts keepalived again. */
-export async function failOver(look: Snapshot, console: Console): Promise<Failover> {
-  const movable = makeCluster(look).vips.filter(({ instances }) => instances.size > 1)
+export async function failOver(snapshot: Snapshot, console: Console): Promise<Failover> {
+  const movable = makeCluster(snapshot).vips.filter(({ instances }) => instances.size > 1)
   const [active] = movable.flatMap(({ holders }) => holders)
   if (active === undefined) return { hasFailed: false, note: 'VRRP cannot move a VIP' }
   const vips: string[] = movable.flatMap(({ address, holders }) => (holders.includes(active) ? address : []))

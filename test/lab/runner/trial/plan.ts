@@ -1,6 +1,6 @@
 /** Chooses the steps of a trial. It asks no host, so a recording shows which commands a scenario tries. */
 import type { Fault } from '../../../../lib/cluster/model/fault.ts'
-import type { Snapshot } from '../../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import { diagnoseFaults } from '../../../cluster/diagnose.ts'
 import { isFix, listTasks, type Names, type Reader, type Task } from '../follow.ts'
 
@@ -13,8 +13,8 @@ export interface Plan {
 }
 
 /** A fix also counts if a look comes first. `byHand` belongs to the first fault. */
-export function planFixes(look: Snapshot, names: Names, { byHand, skips }: Reader<unknown>): Plan {
-  const { causes, explain } = diagnoseFaults(look)
+export function planFixes(snapshot: Snapshot, names: Names, { byHand, skips }: Reader<unknown>): Plan {
+  const { causes, explain } = diagnoseFaults(snapshot)
   const tasks: Task[] = []
   const unfixed: Fault[] = []
   for (const fault of causes) {

@@ -1,5 +1,5 @@
 /** A trial follows the first fix of any look, or the advice for a healthy cluster. A failover follows. */
-import type { Snapshot } from '../../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import { diagnoseFaults } from '../../../cluster/diagnose.ts'
 import { type Console, type Followed, follow, type Reader, runFixes, type Task } from '../follow.ts'
 import { listAdvice, type Questions } from './advice.ts'
@@ -15,20 +15,20 @@ interface Session extends Console {
 }
 
 export async function runTrial(
-  look: Snapshot,
+  snapshot: Snapshot,
   console: Console,
   user: User,
   questions?: Questions,
 ): Promise<Followed> {
   const session: Session = {
     ...console,
-    look,
+    look: snapshot,
     async askStatus() {
       session.look = await console.askStatus()
       return session.look
     },
   }
-  const isHealthy: boolean = diagnoseFaults(look).causes.length === 0
+  const isHealthy: boolean = diagnoseFaults(snapshot).causes.length === 0
   const followed: Followed = await (isHealthy ? tryAdvice(session, questions) : tryFixes(session, user))
   if (!isFixed(followed)) return followed
   const { hasFailed, note } = await failOver(session.look, console)

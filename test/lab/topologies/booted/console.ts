@@ -1,10 +1,10 @@
 /** A user who follows the printed steps on booted hosts. */
 import type { Run } from '../../../support/binary.ts'
 import type { Console } from '../../runner/follow.ts'
-import { openLook } from '../../runner/look-files.ts'
+import { openSnapshot } from '../../runner/snapshot-files.ts'
 import type { Clients } from './clients.ts'
 import type { Cluster } from './cluster.ts'
-import { takeLook } from './monitoring.ts'
+import { takeSnapshot } from './monitoring.ts'
 import { monitor } from './shape.ts'
 
 export function runAsRoot(cluster: Cluster, host: string, script: string): Promise<Run> {
@@ -21,7 +21,7 @@ export function makeConsole(cluster: Cluster, clients: Clients): Console {
       const failing: string[] = await clients.waitForService(60)
       return failing.length === 0 ? undefined : `lost requests (${failing.join(', ')})`
     },
-    askStatus: async () => openLook(await takeLook(cluster)),
+    askStatus: async () => openSnapshot(await takeSnapshot(cluster)),
     maxRuns: 6,
   }
 }

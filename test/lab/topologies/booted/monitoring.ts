@@ -31,7 +31,7 @@ export async function setUpMonitoring(cluster: Cluster): Promise<Setup> {
 }
 
 /** The text of `status --save`. */
-export async function takeLook(cluster: Cluster): Promise<string> {
+export async function takeSnapshot(cluster: Cluster): Promise<string> {
   const host: BootedHost = cluster.host(monitor)
   await host.shell(
     `rm -f /run/look.json; lvs-checks status ${options} --save /run/look.json || [ -s /run/look.json ]`,

@@ -1,16 +1,16 @@
 /** A shape on booted hosts, with our package and `lvs-checks setup`. One cluster plays scenario after scenario. */
 import { diagnoseFaults } from '../../../cluster/diagnose.ts'
-import { openLook } from '../../runner/look-files.ts'
 import { findGap, listFailures, type Predicted } from '../../runner/predictions.ts'
 import type { Clients as Result, Setup, Stop } from '../../runner/recordings.ts'
 import { listChoices, type Scenario } from '../../runner/scenario.ts'
+import { openSnapshot } from '../../runner/snapshot-files.ts'
 import type { Playing, Stage, Topology } from '../../runner/topology.ts'
 import { pause } from '../../runner/work.ts'
 import { Clients, pauseOf } from './clients.ts'
 import { Cluster, listNeeds } from './cluster.ts'
 import { makeConsole } from './console.ts'
 import { forgetEvents } from './failures.ts'
-import { setUpMonitoring, takeLook } from './monitoring.ts'
+import { setUpMonitoring, takeSnapshot } from './monitoring.ts'
 import { type BootedShape, monitor } from './shape.ts'
 
 export class Monitored extends Cluster {
@@ -45,7 +45,7 @@ export function booted(shape: BootedShape): Topology<Monitored> {
       await cluster.start()
       await requireService(cluster)
       cluster.setup = await setUpMonitoring(cluster)
-      cluster.look = await takeLook(cluster)
+      cluster.look = await takeSnapshot(cluster)
       cluster.firstRules = listRules(cluster.look)
       stack.move()
       return cluster
@@ -77,7 +77,7 @@ async function enter(
       else await cluster.untilReady()
       result = clients.summarize(await clients.waitForService(scenario.clients === 'fail' ? 10 : undefined))
     },
-    askStatus: async () => ({ restricted: await takeLook(cluster) }),
+    askStatus: async () => ({ restricted: await takeSnapshot(cluster) }),
     observe: async () => ({
       clients: result,
       holders: await cluster.listHolders(),
@@ -96,7 +96,7 @@ async function enter(
 
 async function isAsAtFirst(cluster: Monitored): Promise<boolean> {
   for (let run = 1; run <= maxRuns; run++) {
-    cluster.look = await takeLook(cluster)
+    cluster.look = await takeSnapshot(cluster)
     if (listRules(cluster.look).every(rule => cluster.firstRules.includes(rule))) return true
     await pause(3)
   }
@@ -104,7 +104,7 @@ async function isAsAtFirst(cluster: Monitored): Promise<boolean> {
 }
 
 function listRules(look: string): string[] {
-  return diagnoseFaults(openLook(look)).causes.map(({ cause }) => cause.rule)
+  return diagnoseFaults(openSnapshot(look)).causes.map(({ cause }) => cause.rule)
 }
 
 /** Real clients prove that the shape is healthy. */

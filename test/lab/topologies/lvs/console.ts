@@ -1,7 +1,7 @@
 /** The real client of the cluster, and a user who follows the printed steps. */
 import { plugins } from '../../machine/guest.ts'
-import { openLook } from '../../runner/look-files.ts'
 import type { Clients } from '../../runner/recordings.ts'
+import { openSnapshot } from '../../runner/snapshot-files.ts'
 import type { Stage } from '../../runner/topology.ts'
 import { pause } from '../../runner/work.ts'
 import { stopKeepalived } from './changes.ts'
@@ -86,7 +86,7 @@ async function findFailure(cluster: Cluster): Promise<string | undefined> {
 
 export function makeConsole(
   cluster: Cluster,
-  saveLook: () => Promise<string>,
+  saveSnapshot: () => Promise<string>,
   runsOn?: 'lab',
 ): Stage['console'] {
   return {
@@ -99,7 +99,7 @@ export function makeConsole(
       return findFailure(cluster)
     },
     askAfterFailover: () => findFailure(cluster),
-    askStatus: async () => openLook(await saveLook()),
+    askStatus: async () => openSnapshot(await saveSnapshot()),
     // All hosts share /etc, and the next scenario must not find the files of this one.
     cleanUp: { lab: "find /etc/*.d -type f -newer /lab/m.pid -exec rm {} +; sed -i '/:999:/d' /etc/passwd" },
   }

@@ -165,10 +165,10 @@ function callsOn(host: string, watches: readonly Watch[]): string[] {
   )
 }
 
-const lookFile = '/var/cache/lvs-checks/look.json'
+const snapshotFile = '/var/cache/lvs-checks/look.json'
 
 /** Runs `lvs-checks status --save` for the whole cluster, as nobody on the monitoring host. Returns the text of the look. */
-export async function saveLook(cluster: Cluster, extras: Extras, as: As): Promise<string> {
+export async function saveSnapshot(cluster: Cluster, extras: Extras, as: As): Promise<string> {
   const { m } = cluster.hosts
   const words = [
     '--site',
@@ -176,7 +176,7 @@ export async function saveLook(cluster: Cluster, extras: Extras, as: As): Promis
     '-t',
     '70',
     '--save',
-    lookFile,
+    snapshotFile,
     ...callsOn('m', extras.watches),
   ]
   const [nice = '', ...rest] = gently
@@ -187,7 +187,7 @@ export async function saveLook(cluster: Cluster, extras: Extras, as: As): Promis
   const run = await (as === 'agent'
     ? m.agent.check('status', words)
     : m.check(nice, [...rest, `${plugins}/lvs-checks`, 'status', ...words]))
-  const saved = await m.check('/bin/sh', ['-c', `cat ${lookFile} && rm ${lookFile}`])
+  const saved = await m.check('/bin/sh', ['-c', `cat ${snapshotFile} && rm ${snapshotFile}`])
   if (saved.stdout === '') throw new Error(`lvs-checks status has saved nothing: ${run.stdout}${run.stderr}`)
   return saved.stdout
 }

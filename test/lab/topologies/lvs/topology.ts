@@ -15,7 +15,7 @@ import { askClients, makeConsole } from './console.ts'
 import { servicesByVip } from './failover.ts'
 import { directors } from './network.ts'
 import { askPeers } from './peers.ts'
-import { type As, type Extras, learnCluster, saveLook, setUp } from './site.ts'
+import { type As, type Extras, learnCluster, saveSnapshot, setUp } from './site.ts'
 import { removedWithin } from './transients.ts'
 import { type Watch, watches, watchNames } from './watches.ts'
 
@@ -78,7 +78,7 @@ async function enter(
     await learnCluster(cluster, as)
   }
   await prepareChecks(cluster, expect, checks)
-  const askStatus = (): Promise<string> => turns.run(() => saveLook(cluster, extras, as))
+  const askStatus = (): Promise<string> => turns.run(() => saveSnapshot(cluster, extras, as))
   return {
     watches: checks,
     console: makeConsole(cluster, askStatus, reader?.runsOn),

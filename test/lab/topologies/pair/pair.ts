@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { formatAllowed } from '../../../../lib/cluster/commands/ssh/script.ts'
 import { listTargets } from '../../../../lib/cluster/commands/ssh/setup.ts'
 import { setupUser } from '../../../../lib/cluster/site/file/ssh-login.ts'
-import type { Snapshot } from '../../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import type { Run } from '../../../support/binary.ts'
 import { allowLogins, useCheapKeyExchange } from '../../../support/booted-ssh.ts'
 import { hideLoad } from '../../../support/hosts/host.ts'
@@ -15,7 +15,7 @@ import { type HostName, isBound, hosts as lan } from '../../../support/lan.ts'
 import { checks, siteOf, sourceOf } from '../../../support/plan.ts'
 import type { NeedName } from '../../../support/requirements.ts'
 import { until } from '../../../support/until.ts'
-import { openLook } from '../../runner/look-files.ts'
+import { openSnapshot } from '../../runner/snapshot-files.ts'
 import {
   addressOf,
   authority,
@@ -132,7 +132,7 @@ export class Pair implements AsyncDisposable {
     if (!existsSync(file)) throw new Error(`lvs-checks status has saved nothing: ${run.stdout}${run.stderr}`)
     const text: string = readFileSync(file, 'utf8')
     rmSync(file)
-    return { ...run, text, look: openLook(text) }
+    return { ...run, text, look: openSnapshot(text) }
   }
 
   /** Lets `lvs-checks init` replace the site file. Call it while all is well, as a user would. */

@@ -3,8 +3,8 @@ import { setupUser } from '../../../../lib/cluster/site/file/ssh-login.ts'
 import type { Run } from '../../../support/binary.ts'
 import { showStatus } from '../../runner/answers.ts'
 import type { Console } from '../../runner/follow.ts'
-import { openLook } from '../../runner/look-files.ts'
 import { listChoices, type Scenario } from '../../runner/scenario.ts'
+import { openSnapshot } from '../../runner/snapshot-files.ts'
 import type { Stage, Topology } from '../../runner/topology.ts'
 import { type Design, type Director, directors, loginOf } from './configs.ts'
 import { Pair, pairNeeds } from './pair.ts'
@@ -42,7 +42,7 @@ function enter(pair: Pair, { expect, reader }: Scenario<Pair>, argv: readonly st
         isCompared ? pair.runStatus([...argv, '--ssh-option', 'User=root']) : undefined,
       ])
       printed = own.stdout + own.stderr
-      if (printed.split('\n')[0] !== showStatus(openLook(own.text)).split('\n')[0])
+      if (printed.split('\n')[0] !== showStatus(openSnapshot(own.text)).split('\n')[0])
         problems.push(`the saved look gives another first line than the built program: ${printed}`)
       // If the fault only hits some requests, any two runs may differ in their state.
       if (

@@ -122,7 +122,7 @@ export function nameCluster(shape: Shape, way: Way): string {
 }
 
 /** The text of the look that `status` saves. */
-export async function saveLook({ shape, host }: Cluster, way: Way): Promise<string> {
+export async function saveSnapshot({ shape, host }: Cluster, way: Way): Promise<string> {
   return host(findMonitor(shape)).shell(`rm -f /run/look.json
 lvs-checks status ${nameCluster(shape, way)} -t 70 --save /run/look.json >/run/status.txt || :
 cat /run/look.json || cat /run/status.txt >&2

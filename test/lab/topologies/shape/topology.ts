@@ -1,9 +1,9 @@
 /** A shape of LVS in a guest, with steady clients. The monitoring follows the guide, and uses the built program. */
 import { Turns } from '../../../../lib/checks/probe/turns.ts'
 import { bootGuest, type Guest } from '../../machine/guest.ts'
-import { openLook } from '../../runner/look-files.ts'
-import type { Answer, Clients, Looks, Recording, User } from '../../runner/recordings.ts'
+import type { Answer, Clients, Recording, Snapshots, User } from '../../runner/recordings.ts'
 import type { Scenario } from '../../runner/scenario.ts'
+import { openSnapshot } from '../../runner/snapshot-files.ts'
 import type { Playing, Stage, Topology, Watches } from '../../runner/topology.ts'
 import { standIns } from '../lvs/console.ts'
 import { startTraffic, waitForClients } from './clients.ts'
@@ -12,7 +12,7 @@ import {
   listAgentWatches,
   listWatches,
   runCall,
-  saveLook,
+  saveSnapshot,
   setUpMonitoring,
   tryAgent,
   type Way,
@@ -76,7 +76,7 @@ async function enter(
   // Each user has a store of its own.
   for (const { by } of isSeenHealthy ? (expect.alarms ?? []) : []) await runCall(cluster, by, 'nobody')
   const isPredicted: boolean = expect.prediction !== undefined
-  const before = isSeenHealthy || isPredicted ? await takeLooks(cluster, ['nrpe', 'ssh']) : undefined
+  const before = isSeenHealthy || isPredicted ? await takeSnapshots(cluster, ['nrpe', 'ssh']) : undefined
   let clients: Clients | undefined
   return {
     before,
@@ -93,7 +93,7 @@ async function enter(
         const { failed, requests } = await waitForClients(cluster, isServed)
         return failed === 0 ? undefined : `no answer to ${failed} of ${requests} requests`
       },
-      askStatus: async () => openLook(await saveLook(cluster, 'nrpe')),
+      askStatus: async () => openSnapshot(await saveSnapshot(cluster, 'nrpe')),
     },
     async settle() {
       const fits = ({ result, servers }: Clients): boolean =>
@@ -101,7 +101,7 @@ async function enter(
       clients = await waitForClients(cluster, fits)
     },
     // ssh would wait long for the dead director. A trial only reads the first look.
-    askStatus: () => takeLooks(cluster, isPredicted || playing.isTrial ? ['nrpe'] : ['nrpe', 'ssh']),
+    askStatus: () => takeSnapshots(cluster, isPredicted || playing.isTrial ? ['nrpe'] : ['nrpe', 'ssh']),
     async observe() {
       if (cause === undefined) return { clients, ...(await observeHealthy(cluster, playing)) }
       return { clients, holders: isPredicted ? await listHolders(cluster) : undefined }
@@ -109,9 +109,9 @@ async function enter(
   }
 }
 
-async function takeLooks(cluster: Cluster, ways: readonly Way[]): Promise<Looks> {
+async function takeSnapshots(cluster: Cluster, ways: readonly Way[]): Promise<Snapshots> {
   const looks: Record<string, string> = {}
-  for (const way of ways) looks[way] = await saveLook(cluster, way)
+  for (const way of ways) looks[way] = await saveSnapshot(cluster, way)
   return looks
 }
 

@@ -1,8 +1,8 @@
 /** A user who follows the printed steps in the shop. */
 import { describeClients } from '../../runner/answers.ts'
 import type { Console } from '../../runner/follow.ts'
-import { openLook } from '../../runner/look-files.ts'
 import type { Clients } from '../../runner/recordings.ts'
+import { openSnapshot } from '../../runner/snapshot-files.ts'
 import { monitor } from '../booted/shape.ts'
 import { standIns } from '../lvs/console.ts'
 import { router, type ShapeName } from './changes.ts'
@@ -26,7 +26,7 @@ export function makeConsole(shop: Shop, shape: ShapeName): Console {
         if (sample === maxSamples) return describeClients(clients).trim()
       }
     },
-    askStatus: async () => openLook((await askStatus(shop)).look),
+    askStatus: async () => openSnapshot((await askStatus(shop)).look),
     // An alarm about traffic stays open until enough good requests prove the repair.
     maxRuns: 10,
   }

@@ -1,6 +1,6 @@
 /** A shop in which settings change, and which quickly forgets each scenario. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Looks } from '../../runner/recordings.ts'
+import type { Snapshots } from '../../runner/recordings.ts'
 import { monitor } from '../booted/shape.ts'
 import { reloadKeepalived, startKeepalived } from '../lvs/cluster.ts'
 import { configFile } from '../lvs/network.ts'
@@ -67,7 +67,7 @@ export class Testbed implements AsyncDisposable {
   readonly servers: readonly string[]
   readonly hosts: readonly string[]
   /** The looks that a scenario takes on its way. */
-  others: Looks | undefined
+  others: Snapshots | undefined
   private readonly applied: Script[] = []
 
   private constructor(shape: ShapeName, shop: Shop) {

@@ -1,7 +1,7 @@
 /** A shop with an application and steady clients: behind IPVS with DR or NAT, or behind HAProxy or nginx. */
 import { bootNeeds } from '../../../support/hosts/systemd.ts'
 import type { NeedName } from '../../../support/requirements.ts'
-import type { Clients, Looks } from '../../runner/recordings.ts'
+import type { Clients, Snapshots } from '../../runner/recordings.ts'
 import type { Stage, Topology } from '../../runner/topology.ts'
 import { onEach, pause, perform } from '../../runner/work.ts'
 import { changeTraffic, type ShapeName } from './changes.ts'
@@ -107,7 +107,7 @@ export function testbed(shape: ShapeName, hasManagement: boolean): Topology<Test
 }
 
 async function enterTestbed(bed: Testbed): Promise<Stage> {
-  const before: Looks = { status: await takeGoodLook(bed) }
+  const before: Snapshots = { status: await takeGoodSnapshot(bed) }
   let clients: Clients | undefined
   return {
     before,
@@ -134,7 +134,7 @@ export function rateFailures(sample: Omit<Clients, 'result'>): Clients['result']
   return sample.failed === 0 ? 'are served' : failsOften(sample) ? 'fail' : 'sometimes fail'
 }
 
-async function takeGoodLook(bed: Testbed): Promise<string> {
+async function takeGoodSnapshot(bed: Testbed): Promise<string> {
   for (let round = 1; ; round++) {
     await bed.setClients(isInGuest(bed.shape) ? 'few' : 'steady')
     const run: Run = await bed.takeLook()

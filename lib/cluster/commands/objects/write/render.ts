@@ -14,7 +14,7 @@ import { addMailContacts } from './mail-contacts.ts'
 import { nagiosAgentCommands, renderNagios } from './nagios.ts'
 import { renderNagiosCommands, renderSomeNagiosCommands } from './nagios-commands.ts'
 import { renderNrpe } from './nrpe.ts'
-import { shareLook } from './share-look.ts'
+import { shareSnapshot } from './share-snapshot.ts'
 import { renderSudoers } from './sudoers.ts'
 
 /** The checks that the monitoring host itself runs, in some cluster. */
@@ -52,7 +52,7 @@ export function renderFiles(
       ].join('\n')
       return [
         { path: 'lvs-commands.cfg', text: commands, isShared: true },
-        { path: `lvs-${cluster}.cfg`, text: renderNagios(shareLook(plan, site), site, checks) },
+        { path: `lvs-${cluster}.cfg`, text: renderNagios(shareSnapshot(plan, site), site, checks) },
       ]
     }
     case 'icinga2': {
@@ -73,7 +73,7 @@ export function renderFiles(
         { path: commands, text, isShared: true },
         {
           path: `${folderOf(icinga2?.zone)}lvs-${cluster}.conf`,
-          text: renderIcinga2(shareLook(plan, site), site, checks),
+          text: renderIcinga2(shareSnapshot(plan, site), site, checks),
         },
         ...(zone === undefined ? [] : [{ path: `conf.d/lvs-${cluster}-zone.conf`, text: zone }]),
         ...(notifications === ''

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { openStored, type Probes } from '@lvs/checks/probe'
-import { findOutputs } from '#look/shared.ts'
+import { findOutputs } from '#collect/shared.ts'
 import { clusterFiles } from '#probe/stored-files.ts'
 import { agentServices } from '#site/plan/host-services.ts'
 import { unreachableOutput } from '../../serve/options.ts'

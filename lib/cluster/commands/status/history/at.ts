@@ -4,13 +4,13 @@ import { type Hint, look as lookAt, orderBy } from '@lvs/checks/core'
 import { severity } from '@lvs/plugin'
 import { describeFailure } from '#agent/summarize.ts'
 import { formatTime } from '#core/time.ts'
-import { makeFailedLook } from '#model/normalize/layout.ts'
+import { makeFailedSnapshot } from '#model/normalize/layout.ts'
 import { formatSpan, type Moment, type Span } from '#site/options/moment.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
 import { Refusal } from '#site/options/refusal.ts'
 import { findGap, hasFault, type Period } from '#wire/history.ts'
-import type { Snapshot } from '#wire/look.ts'
-import type { SavedLook } from '#wire/saved-look.ts'
+import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import {
   describeGap,
   findEnd,
@@ -18,7 +18,7 @@ import {
   type History,
   type Monitor,
   type RecordedCluster,
-  readLook,
+  readSnapshot,
   writeCommandAt,
 } from './find.ts'
 
@@ -38,12 +38,12 @@ const nearby: number = 3_600_000
  * One look for each cluster. Its notes say from when it is.
  * @throws Refusal
  */
-export async function loadLooksAt(
+export async function loadSnapshotsAt(
   moment: Moment,
   options: ClusterOptions,
   asking: Monitor,
   now: number,
-): Promise<SavedLook> {
+): Promise<SavedSnapshot> {
   const span = moment(now)
   if (span.from > now)
     throw new Refusal(`--at: ${formatSpan(span)} is in the future, this host has ${formatTime(now)}`)
@@ -54,13 +54,13 @@ export async function loadLooksAt(
   const isRetired = ({ name, histories }: RecordedCluster) =>
     covered.has(name) ||
     (covered.size > 0 && histories.every(each => findEnd(each) < span.from - retiredAfter))
-  const looks: Snapshot[] = []
+  const snapshots: Snapshot[] = []
   for (const { cluster, chosen } of found)
-    if (chosen !== undefined) looks.push(await explainLook(cluster, chosen, span))
-    else if (!isRetired(cluster)) looks.push(describeUncovered(cluster, span))
-  const [look, ...others] = looks
-  if (look === undefined) throw new Refusal('no history was found on this host')
-  return { look, others: others.length > 0 ? others : undefined, remarks }
+    if (chosen !== undefined) snapshots.push(await explainSnapshot(cluster, chosen, span))
+    else if (!isRetired(cluster)) snapshots.push(describeUncovered(cluster, span))
+  const [snapshot, ...others] = snapshots
+  if (snapshot === undefined) throw new Refusal('no history was found on this host')
+  return { look: snapshot, others: others.length > 0 ? others : undefined, remarks }
 }
 
 function listPlaced({ histories }: RecordedCluster): PlacedPeriod[] {
@@ -94,15 +94,20 @@ function measureDistance({ start, end }: Period, time: number): number {
   return Math.max(0, start - time, time - end)
 }
 
-async function explainLook(
+async function explainSnapshot(
   cluster: RecordedCluster,
   { history, period }: PlacedPeriod,
   span: Span,
 ): Promise<Snapshot> {
-  const look = await readLook(history, period, span.from)
+  const snapshot = await readSnapshot(history, period, span.from)
   const show = (time: number) => formatTime(time, span.from)
-  if (typeof look === 'string')
-    return describeMissing(cluster, span, `the look of ${formatTime(period.start)} is damaged: ${look}`, [])
+  if (typeof snapshot === 'string')
+    return describeMissing(
+      cluster,
+      span,
+      `the look of ${formatTime(period.start)} is damaged: ${snapshot}`,
+      [],
+    )
   const reach = hasFault(period) ? span.to - span.from : nearby
   const [incident] = listPlaced(cluster)
     .map(each => each.period)
@@ -116,7 +121,7 @@ async function explainLook(
   )
   const others = `. All looks from ${show(period.start)} to ${show(period.end)} had this verdict`
   const notes = [
-    `this look is from ${formatTime(look.ended)}${period.end > period.start ? others : ''}`,
+    `this look is from ${formatTime(snapshot.ended)}${period.end > period.start ? others : ''}`,
     ...(isRepeated ? ['the clock of this host was set back, so this time has occurred twice'] : []),
     ...(incident === undefined
       ? []
@@ -124,8 +129,8 @@ async function explainLook(
           `the cluster ${hasFault(period) ? 'had another fault' : `was ${incident.state}`} at ${show(incident.start)}: ${writeCommandAt(cluster, incident.start)}`,
         ]),
   ]
-  const name = look.problem === undefined ? look.layout.name : cluster.name
-  return { ...look, layout: { ...look.layout, name }, notes: [...notes, ...(look.notes ?? [])] }
+  const name = snapshot.problem === undefined ? snapshot.layout.name : cluster.name
+  return { ...snapshot, layout: { ...snapshot.layout, name }, notes: [...notes, ...(snapshot.notes ?? [])] }
 }
 
 function isSetBack({ periods }: History, at: number): boolean {
@@ -161,5 +166,5 @@ function describeUncovered(cluster: RecordedCluster, span: Span): Snapshot {
 }
 
 function describeMissing({ name }: RecordedCluster, { from }: Span, text: string, hint: Hint): Snapshot {
-  return makeFailedLook(name, describeFailure(text, hint), from)
+  return makeFailedSnapshot(name, describeFailure(text, hint), from)
 }

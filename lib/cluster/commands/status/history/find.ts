@@ -11,8 +11,8 @@ import { writeMoment } from '#site/options/moment.ts'
 import { type ClusterOptions, namesCluster } from '#site/options/options.ts'
 import { Refusal } from '#site/options/refusal.ts'
 import { type Gap, historyLimits, listPeriods, type Period, type Recorder } from '#wire/history.ts'
-import type { Snapshot } from '#wire/look.ts'
-import { readSavedLook } from '#wire/saved-look.ts'
+import { readSavedSnapshot } from '#wire/saved-snapshot.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import { listSiteFiles, nameAfterFile } from '../site-files.ts'
 
 /** The monitoring host. */
@@ -131,12 +131,12 @@ async function readName([history]: readonly History[]): Promise<string | undefin
   if (history === undefined) return undefined
   const newest = history.periods.toReversed()
   const period = newest.find(({ state }) => state !== 'UNKNOWN') ?? newest[0]
-  const look = period && (await readLook(history, period, period.start))
-  return typeof look === 'object' && look.problem === undefined ? look.layout.name : undefined
+  const snapshot = period && (await readSnapshot(history, period, period.start))
+  return typeof snapshot === 'object' && snapshot.problem === undefined ? snapshot.layout.name : undefined
 }
 
 /** The readable look of a period that is nearest to this time, or else what is wrong with its file. */
-export async function readLook(
+export async function readSnapshot(
   { store }: History,
   { looks }: Period,
   time: number,
@@ -147,7 +147,7 @@ export async function readLook(
     const text = await openStored(clusterFiles.history, name, { store }).load()
     const read =
       text !== undefined
-        ? readSavedLook(text)
+        ? readSavedSnapshot(text)
         : {
             ok: false as const,
             text: `it is empty, unreadable, or longer than the limit of ${formatSize(historyLimits.look)}`,

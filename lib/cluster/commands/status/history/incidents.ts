@@ -12,7 +12,7 @@ import { hasTrait } from '#rules/rule-index.ts'
 import { summarizeCluster } from '#tell/summary.ts'
 import { findGap, type Gap, isOnSchedule, type Period } from '#wire/history.ts'
 import type { Change } from '#wire/settings/pack.ts'
-import { type History, readLook } from './find.ts'
+import { type History, readSnapshot } from './find.ts'
 
 /** A fault or a downtime, as one look shows it. */
 interface Sighting {
@@ -59,9 +59,9 @@ export interface Edit {
 export async function listEdits(history: History, since: number): Promise<Edit[]> {
   const period: Period | undefined = history.periods.findLast(({ state }) => state !== 'UNKNOWN')
   for (const each of new Set([history.periods.at(-1), period])) {
-    const look = each && (await readLook(history, each, each.end))
-    if (typeof look === 'object' && look.past !== undefined)
-      return listAllChanges(since, makeCluster(look)).map(changes => ({
+    const snapshot = each && (await readSnapshot(history, each, each.end))
+    if (typeof snapshot === 'object' && snapshot.past !== undefined)
+      return listAllChanges(since, makeCluster(snapshot)).map(changes => ({
         start: changes[0]?.from ?? 0,
         end: changes[0]?.until ?? 0,
         changes,
@@ -109,13 +109,13 @@ export async function listEvents(history: History, now: number): Promise<(Incide
 
 async function listSightings(history: History, period: Period): Promise<Sighting[]> {
   if (period.state === 'OK') return []
-  const look = await readLook(history, period, period.start)
-  if (typeof look === 'string') {
+  const snapshot = await readSnapshot(history, period, period.start)
+  if (typeof snapshot === 'string') {
     const isPlanned = period.state === 'PLANNED'
-    const sentence = `the cause is unknown, because its look is damaged: ${look}`
+    const sentence = `the cause is unknown, because its look is damaged: ${snapshot}`
     return [{ key: period.verdict, state: isPlanned ? 'OK' : period.state, isPlanned, sentence }]
   }
-  const { cluster, causes, planned, explain } = summarizeCluster(makeCluster(look), false)
+  const { cluster, causes, planned, explain } = summarizeCluster(makeCluster(snapshot), false)
   return [
     ...cluster.planned.map(
       (host): Sighting => ({

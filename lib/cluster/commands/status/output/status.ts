@@ -7,8 +7,8 @@ import { problemsOf } from '#model/problem.ts'
 import { type Summary, summarizeCluster } from '#tell/summary.ts'
 import { type Line, listTexts, makeLines } from '#tell/words/budget.ts'
 import { makeTimeline, type Timeline } from '#tell/words/timeline.ts'
-import type { Snapshot } from '#wire/look.ts'
-import type { SavedLook } from '#wire/saved-look.ts'
+import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import { drawPicture, type Picture } from '../picture/picture.ts'
 
 /** The answer of `lvs-checks status`, for all its formats. */
@@ -27,8 +27,8 @@ export interface StatusResult {
 }
 
 /** @param since seconds of the timeline */
-export function makeStatus(look: Snapshot, since?: number): Status {
-  const cluster = makeCluster(look)
+export function makeStatus(snapshot: Snapshot, since?: number): Status {
+  const cluster = makeCluster(snapshot)
   const summary = summarizeCluster(cluster)
   const isChecked = cluster.failure === undefined
   const { directors, vips, services } = cluster
@@ -41,7 +41,7 @@ export function makeStatus(look: Snapshot, since?: number): Status {
         cluster.notes.map(note => `note: ${note}`),
       ),
     ]),
-    look,
+    look: snapshot,
     picture: isChecked && hasParts ? drawPicture(summary) : undefined,
     timeline: isChecked && since !== undefined ? makeTimeline(cluster, since) : undefined,
   }
@@ -57,7 +57,7 @@ export function listEvidence(fault: Fault, { cluster }: Summary): string[] {
   return unique(problemsOf(fault).map(each => describeProblem(each, cluster)))
 }
 
-export function makeAnswer({ look, others, remarks = [], since }: SavedLook): StatusResult {
+export function makeAnswer({ look, others, remarks = [], since }: SavedSnapshot): StatusResult {
   const [first = makeStatus(look, since), ...rest] = [look, ...(others ?? [])]
     .map(each => makeStatus(each, since))
     .toSorted((one, other) => severity(one.state) - severity(other.state))

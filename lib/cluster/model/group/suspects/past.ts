@@ -5,7 +5,7 @@ import { ofHealth } from '#balancers/ipvs/settings.ts'
 import { namesOf } from '#core/lists.ts'
 import { findRule } from '#rules/rule-index.ts'
 import type { Change, SectionDifference } from '#wire/settings/pack.ts'
-import type { GoodLook } from '#wire/settings/schema.ts'
+import type { GoodSnapshot } from '#wire/settings/schema.ts'
 import { joinHosts, type OnHosts, sumChanges } from '../../settings/changes.ts'
 import type { Context } from '../context.ts'
 
@@ -13,7 +13,7 @@ import type { Context } from '../context.ts'
 export const incubation: number = 15 * 60_000
 
 /** The journal of this host has all changes since that look. */
-export function isCovered(host: string, good: GoodLook | undefined, { settings }: Context): boolean {
+export function isCovered(host: string, good: GoodSnapshot | undefined, { settings }: Context): boolean {
   return good !== undefined && Number(settings.readJournal(host)?.since) <= good.time
 }
 
@@ -43,7 +43,7 @@ export function listAllChanges(since: number, context: Context): OnHosts<Change>
   ).map(joinHosts)
 }
 
-export function hasTakenOver(host: string, { active }: GoodLook, { findDirector }: Context): boolean {
+export function hasTakenOver(host: string, { active }: GoodSnapshot, { findDirector }: Context): boolean {
   return findDirector(host)?.isActive === true && !active.includes(host)
 }
 

@@ -3,7 +3,7 @@
 import { namesOf } from '#core/lists.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { Change, SectionDifference } from '#wire/settings/pack.ts'
-import type { GoodLook } from '#wire/settings/schema.ts'
+import type { GoodSnapshot } from '#wire/settings/schema.ts'
 import type { Fault } from '../../fault.ts'
 import type { Problem } from '../../problem.ts'
 import { identifySetting, joinHosts, type OnHosts, sumChanges } from '../../settings/changes.ts'
@@ -23,7 +23,7 @@ export type Suspect =
 /** A Ranking has all suspects of a fault, also those that no alarm would show. */
 export interface Ranking {
   readonly own: Case
-  readonly good: GoodLook | undefined
+  readonly good: GoodSnapshot | undefined
   /** It works with the setting that the rule blames. */
   readonly workingHost: string | undefined
   /** A change of the proxy is likelier than the cause that the rule names. */
@@ -87,7 +87,7 @@ export function isOnWay({ hosts }: Pick<Suspect, 'hosts'>, way: Way): boolean {
 }
 
 /** The cluster has worked with this change. So it only counts if it has just come into effect, or if its harm may be delayed. */
-function hasLateEffect(change: OnHosts<Change>, good: GoodLook, own: Case): boolean {
+function hasLateEffect(change: OnHosts<Change>, good: GoodSnapshot, own: Case): boolean {
   const { fault, way, context, isOpen } = own
   const { hosts, kind, until } = change
   if (hosts.every(host => hasTakenOver(host, good, context))) return true
@@ -105,7 +105,7 @@ function hasLateEffect(change: OnHosts<Change>, good: GoodLook, own: Case): bool
   return namesFailing(change, way) || !listWords(change).some(each => way.working.has(each))
 }
 
-function hasRestarted(host: string, { time }: GoodLook, { settings }: Context): boolean {
+function hasRestarted(host: string, { time }: GoodSnapshot, { settings }: Context): boolean {
   return settings
     .readChanges(host)
     .some(
@@ -125,7 +125,7 @@ function showsOnlySymptom(fault: Fault): boolean {
 
 function listEarlier(
   hosts: readonly string[],
-  good: GoodLook,
+  good: GoodSnapshot,
   context: Context,
 ): (OnHosts<Change> & { found: 'earlier' })[] {
   const all = hosts.flatMap(host => {
@@ -155,7 +155,7 @@ const maxCompared: number = 3
 function listDifferences(
   hosts: readonly string[],
   way: Way,
-  good: GoodLook | undefined,
+  good: GoodSnapshot | undefined,
   context: Context,
 ): Suspect[] {
   const { settings, directors, findDirector } = context

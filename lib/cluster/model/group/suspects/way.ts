@@ -7,7 +7,7 @@ import { namesOf } from '#core/lists.ts'
 import { withoutChecksum, wordOfSetting } from '#core/setting-values.ts'
 import { findRule, hasTrait } from '#rules/rule-index.ts'
 import type { SectionDifference } from '#wire/settings/pack.ts'
-import type { GoodLook } from '#wire/settings/schema.ts'
+import type { GoodSnapshot } from '#wire/settings/schema.ts'
 import { isFailing } from '../../evidence/clients.ts'
 import type { Fault } from '../../fault.ts'
 import type { Service } from '../../parts.ts'
@@ -63,7 +63,7 @@ const ofElection: readonly Part[] = [
 
 export function findWay(
   { cause, alike, consequences, hurting }: Fault,
-  good: GoodLook | undefined,
+  good: GoodSnapshot | undefined,
   context: Context,
 ): Way {
   const { index, findVip } = context

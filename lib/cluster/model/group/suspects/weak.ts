@@ -2,7 +2,7 @@
 
 import { findRule } from '#rules/rule-index.ts'
 import type { SectionDifference } from '#wire/settings/pack.ts'
-import type { GoodLook } from '#wire/settings/schema.ts'
+import type { GoodSnapshot } from '#wire/settings/schema.ts'
 import type { Fault } from '../../fault.ts'
 import type { Problem } from '../../problem.ts'
 import type { OnHosts } from '../../settings/changes.ts'
@@ -31,7 +31,7 @@ export function findWorkingSibling({ alike, consequences, isUnproven }: Fault, w
 export function hasWorkedWithSameSettings(
   fault: Fault,
   way: Way,
-  good: GoodLook | undefined,
+  good: GoodSnapshot | undefined,
   changes: readonly OnHosts<SectionDifference>[],
   context: Context,
 ): boolean {

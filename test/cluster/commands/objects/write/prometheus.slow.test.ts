@@ -6,11 +6,11 @@ import { renderGrafanaFiles } from '../../../../../lib/cluster/commands/objects/
 import { renderPrometheusFiles } from '../../../../../lib/cluster/commands/objects/write/prometheus.ts'
 import { ignoreExpiring } from '../../../../../lib/cluster/model/certificates.ts'
 import { families } from '../../../../../lib/cluster/tell/metrics/families.ts'
-import type { Snapshot } from '../../../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../../../lib/cluster/wire/snapshot.ts'
 import { splitWords } from '../../../../../lib/plugin/text/shell-word.ts'
 import { freePort, startDaemon } from '../../../../integration/monitoring-systems/daemon.ts'
-import { openLook } from '../../../../lab/runner/look-files.ts'
 import { readRecording } from '../../../../lab/runner/recordings.ts'
+import { openSnapshot } from '../../../../lab/runner/snapshot-files.ts'
 import { runBinary, runProgram } from '../../../../support/binary.ts'
 import { need } from '../../../../support/need.ts'
 import { siteOf } from '../../../../support/plan.ts'
@@ -18,7 +18,7 @@ import { makeFolder } from '../../../../support/temporary.ts'
 import { until } from '../../../../support/until.ts'
 import { withCertificates } from '../../../certificates.ts'
 import { measured, planned, renderMetrics, unreadable, weak } from '../../../metrics/scenes.ts'
-import { lookWithTraffic } from '../../../metrics/traffic.ts'
+import { snapshotWithTraffic } from '../../../metrics/traffic.ts'
 import { healthy, recorded } from '../../../support.ts'
 
 const renderRules = (site: string): string =>
@@ -29,16 +29,16 @@ const scenes: Readonly<Record<string, readonly [Snapshot, ...alerts: string[]]>>
   healthy: [measured],
   'failed-over': [recorded('failover')],
   planned: [planned],
-  database: [openLook(readRecording('shapes/dr-primary-only/healthy').looks.nrpe ?? '')],
+  database: [openSnapshot(readRecording('shapes/dr-primary-only/healthy').looks.nrpe ?? '')],
   outage: [recorded('no-master'), 'LvsClientsNotServed'],
   expired: [recorded('certificate-expired'), 'LvsCertificateExpires', 'LvsClientsNotServed'],
   expiring: [
     ignoreExpiring(withCertificates({ vip: 9.5, r1: 9.5, r2: 9.5 }, { ...healthy, ended: Date.now() })),
     'LvsCertificateExpires',
   ],
-  errors: [lookWithTraffic({ share: 1 }), 'LvsClientsNotServed'],
-  burst: [lookWithTraffic({ share: 1, harmed: 3 })],
-  connections: [lookWithTraffic({}, {}, 'connections')],
+  errors: [snapshotWithTraffic({ share: 1 }), 'LvsClientsNotServed'],
+  burst: [snapshotWithTraffic({ share: 1, harmed: 3 })],
+  connections: [snapshotWithTraffic({}, {}, 'connections')],
   slow: [recorded('slow-page'), 'LvsClientsDegraded'],
   stopped: [recorded('keepalived-stopped'), 'LvsReserveReduced'],
   weak: [weak, 'LvsReserveReduced'],

@@ -5,7 +5,7 @@ import { clusterFiles } from '#probe/stored-files.ts'
 import { compareGenerated } from '#site/options/monitored.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
 import type { Lapse } from '#wire/lapse.ts'
-import type { Snapshot } from '#wire/look.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import { nameInCache } from './last-known.ts'
 
 /** Compares a look with the generated files of the service that reads it. */

@@ -13,7 +13,7 @@ import { type Context, type Gathered, secondsLeft } from '#agent/run-check.ts'
 import { describeFailure } from '#agent/summarize.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { Report } from '#wire/answer.ts'
-import type { Snapshot } from '#wire/look.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 
 /** The kernel needs up to 8 s to give up an old neighbour entry. */
 const maxPings: number = 10

@@ -79,7 +79,7 @@ const origin = z.object({
 /** How the check knows the configuration of a director. */
 export type Origin = TypeOf<typeof origin>
 
-export const lookSchema = z.object({
+export const snapshotSchema = z.object({
   /** Nothing was checked. */
   problem: problemSchema
     .pick({ text: true, hint: true, actions: true })
@@ -153,7 +153,7 @@ export const lookSchema = z.object({
 })
 
 /** All that one run has learnt about a cluster, as plain JSON without secrets. Equal looks give equal words. */
-export interface Snapshot extends TypeOf<typeof lookSchema> {
+export interface Snapshot extends TypeOf<typeof snapshotSchema> {
   /** With --describe or --boot: the answer. */
   readonly description?: string
   /** Only in the look of another service: its age in seconds. */

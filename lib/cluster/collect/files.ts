@@ -13,7 +13,7 @@ import { makePlan } from '#site/plan/make-plan.ts'
 import { refuseUnknownTrackers } from '#site/plan/mismatches.ts'
 import { describeCluster } from '#site/plan/plan-layout.ts'
 import type { Report, SentProblem } from '#wire/answer.ts'
-import type { Snapshot } from '#wire/look.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import { toSource } from './origins.ts'
 
 /**

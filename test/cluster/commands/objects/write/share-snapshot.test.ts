@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { check } from '../../../../../lib/cluster/checks/lvs-cluster.ts'
 import { renderFiles } from '../../../../../lib/cluster/commands/objects/write/render.ts'
-import { shareLook } from '../../../../../lib/cluster/commands/objects/write/share-look.ts'
+import { shareSnapshot } from '../../../../../lib/cluster/commands/objects/write/share-snapshot.ts'
 import { makePlan } from '../../../../../lib/cluster/site/plan/make-plan.ts'
 import { run } from '../../../../../lib/plugin/run/run.ts'
 import { checks, pair, siteOf } from '../../../../support/plan.ts'
@@ -11,7 +11,7 @@ import { deafProbes } from '../../../../support/probes.ts'
 
 function share(yaml: string) {
   const site = siteOf(`alarms: cluster\n${yaml}`)
-  const plan = shareLook(makePlan(pair, site, { site: '/etc/lvs-checks/shop.yaml' }), site)
+  const plan = shareSnapshot(makePlan(pair, site, { site: '/etc/lvs-checks/shop.yaml' }), site)
   const [clients, redundancy] = plan.questions.map(({ services }) => services[0])
   return { plan, clients, redundancy }
 }

@@ -8,15 +8,15 @@ import { renderAnswer } from '../../../lib/cluster/commands/status/output/text.t
 import { makeBoard } from '../../../lib/cluster/commands/status/page/board.ts'
 import { renderPage } from '../../../lib/cluster/commands/status/page/page.ts'
 import { runWhatIf } from '../../../lib/cluster/commands/what-if/command.ts'
-import { readSavedLook } from '../../../lib/cluster/wire/saved-look.ts'
+import { readSavedSnapshot } from '../../../lib/cluster/wire/saved-snapshot.ts'
 import { probesThat } from '../../support/probes.ts'
 import { readFixtures, type Target } from './target.ts'
 
 const control = /(?!\n)[\p{Cc}\u202e]/u
 
 /** Whatever the reader accepts, each view and each prediction must show it: without a control character, and without a probe. */
-export async function showSavedLook(text: string): Promise<void> {
-  const read = readSavedLook(text)
+export async function showSavedSnapshot(text: string): Promise<void> {
+  const read = readSavedSnapshot(text)
   const outputs: string[] = read.ok ? [] : [read.text]
   if (read.ok) {
     const { look, since } = read.value
@@ -53,10 +53,10 @@ async function askWhatIf(text: string, question: readonly string[]): Promise<str
   return stdout + stderr
 }
 
-export const savedLookTarget: Target = {
+export const savedSnapshotTarget: Target = {
   name: 'saved look',
   group: 'saved looks',
   seeds: readFixtures('saved-looks/*.json'),
   expands: true,
-  run: showSavedLook,
+  run: showSavedSnapshot,
 }

@@ -2,27 +2,27 @@ import type { Probes } from '@lvs/checks/probe'
 import { gatherOwnHost } from './agent/own-host.ts'
 import type { Context } from './agent/run-check.ts'
 import { openSent, watchSettings } from './agent/settings/watch.ts'
-import { findPlannedHosts } from './look/planned-hosts.ts'
+import { findPlannedHosts } from './collect/planned-hosts.ts'
 import type { ClusterOptions } from './site/options/options.ts'
-import type { Snapshot } from './wire/look.ts'
+import type { Snapshot } from './wire/snapshot.ts'
 
 /** If a monitoring host has asked before, the look has the changes since then. */
-export async function lookAtOwnHost(options: ClusterOptions, context: Context): Promise<Snapshot> {
+export async function collectOwnHost(options: ClusterOptions, context: Context): Promise<Snapshot> {
   const { probes, deadline } = context
   const began: number = deadline.today()
   const sent: string[] = await readLastSent(probes)
   const watch = sent.length === 0 ? undefined : watchSettings(context)
   const gathered = await gatherOwnHost(options, { ...context, ...watch })
   const settings = await watch?.finish()
-  const look: Snapshot = {
+  const snapshot: Snapshot = {
     ...gathered,
     ...findPlannedHosts(options, gathered),
     began,
     ended: deadline.today(),
   }
-  if (!settings?.length) return look
+  if (!settings?.length) return snapshot
   const { addOwnPast } = await import('./remember-settings.ts')
-  return addOwnPast({ ...look, views: look.views.map(each => ({ ...each, settings })) }, sent)
+  return addOwnPast({ ...snapshot, views: snapshot.views.map(each => ({ ...each, settings })) }, sent)
 }
 
 /** The agent usually runs as another user, whose store only root can read. */

@@ -4,7 +4,7 @@ import { isPermanent, type Neighbour } from '@lvs/checks/parsers'
 import { readNeighbours, waitAtMost, waitUntilIdle } from '@lvs/checks/probe'
 import type { View } from '#wire/answer.ts'
 import type { Layout } from '#wire/layout.ts'
-import type { VipNeighbour } from '#wire/look.ts'
+import type { VipNeighbour } from '#wire/snapshot.ts'
 import type { Asking, Heard } from './agents.ts'
 
 /** Milliseconds for the checks of the VIPs, and then for the directors. The kernel doubts an entry after 5 s without an answer. */

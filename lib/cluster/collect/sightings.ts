@@ -6,10 +6,10 @@ import * as z from 'zod'
 import { clusterFiles } from '#probe/stored-files.ts'
 import { type ClusterOptions, isService, type StatusOptions } from '#site/options/options.ts'
 import { flag, name, time } from '#wire/fields.ts'
-import type { Snapshot } from '#wire/look.ts'
 import { readOnsets, readOutage } from '#wire/older-sightings.ts'
-import { goodLookSchema, onsetsSchema } from '#wire/settings/schema.ts'
+import { goodSnapshotSchema, onsetsSchema } from '#wire/settings/schema.ts'
 import { type Sighting, type Sightings, sightingSchema, sightingsSchema } from '#wire/sightings.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import { type ClusterKey, openOfCluster } from './last-known.ts'
 
 type Layout = Snapshot['layout']
@@ -70,7 +70,7 @@ function listMembers({ directors }: Layout, { site }: ClusterKey): (string | und
 async function loadOlder(layout: Layout, key: ClusterKey, probes: Storing): Promise<Sightings> {
   const byMembers = [key, listMembers(layout, key)] as const
   const byVip = [key, layout.vips.toSorted()[0]] as const
-  const lastRun = goodLookSchema.extend({ began: time, onsets: onsetsSchema })
+  const lastRun = goodSnapshotSchema.extend({ began: time, onsets: onsetsSchema })
   const outage = z.object({ service: name, pool: name.optional(), isOfPage: flag, time })
   const replica = z.object({ key: name, first: time, last: time })
   const [spells = [], run, outages = [], replicas = []] = await Promise.all([

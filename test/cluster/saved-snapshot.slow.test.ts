@@ -1,2 +1,2 @@
 // The same tests, with the whole sweep: see bySweep.
-import './saved-look.test.ts'
+import './saved-snapshot.test.ts'

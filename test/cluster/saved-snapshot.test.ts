@@ -7,14 +7,14 @@ import { renderStatusJson } from '../../lib/cluster/commands/status/output/data.
 import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
 import { forReaders } from '../../lib/cluster/rules/findings.ts'
 import { emptyLayout } from '../../lib/cluster/site/plan/layout.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import {
-  readSavedLook,
-  type SavedLook,
-  savedLookLimit,
-  writeSavedLook,
-} from '../../lib/cluster/wire/saved-look.ts'
+  readSavedSnapshot,
+  type SavedSnapshot,
+  savedSnapshotLimit,
+  writeSavedSnapshot,
+} from '../../lib/cluster/wire/saved-snapshot.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { directorConfig } from '../lab/topologies/lvs/config.ts'
 import { largeConfig } from '../support/large-cluster.ts'
 import { bySweep } from '../support/sweep.ts'
@@ -22,7 +22,7 @@ import { buildCluster, listClosest, plain, smallest } from './generated/cluster.
 import { type FaultName, faults } from './generated/faults.ts'
 import { runChecks } from './generated/run-checks.ts'
 import { balancing, pair, synced, tracking } from './lvs-failover/cluster.ts'
-import { lookAt } from './saved-looks.ts'
+import { lookAt } from './saved-snapshots.ts'
 import { healthy, reportOf, show } from './support.ts'
 
 const fixtures = join(import.meta.dirname, '../fixtures')
@@ -30,8 +30,8 @@ const readFixture = (path: string) => readFileSync(join(fixtures, path), 'utf8')
 const good = readFixture('saved-looks/format-1.json')
 const nothing: Snapshot = { layout: emptyLayout('lvs'), began: 1, ended: 2, reports: [], views: [] }
 
-function expectSame(saved: SavedLook): void {
-  expect(readSavedLook(writeSavedLook(saved))).toEqual({ ok: true, value: saved })
+function expectSame(saved: SavedSnapshot): void {
+  expect(readSavedSnapshot(writeSavedSnapshot(saved))).toEqual({ ok: true, value: saved })
 }
 
 describe('comes back as it was', () => {
@@ -49,9 +49,9 @@ describe('comes back as it was', () => {
       { config: largeConfig('lvs1', virtualServers) },
       { config: largeConfig('lvs2', virtualServers) },
     ]
-    const look = await lookAt(directors, '', '-t', '600')
-    expect(look.layout.realServers).toHaveLength(4 * virtualServers)
-    expectSame({ look })
+    const snapshot = await lookAt(directors, '', '-t', '600')
+    expect(snapshot.layout.realServers).toHaveLength(4 * virtualServers)
+    expectSame({ look: snapshot })
   })
 
   test('a generated cluster with each fault', async () => {
@@ -81,7 +81,7 @@ describe('comes back as it was', () => {
       actions: [fix(long, long)],
     })
     const metrics = [Number.NaN, undefined, 0].map(value => ({ label: 'x', value, unit: '' }) as const)
-    const look: Snapshot = {
+    const snapshot: Snapshot = {
       ...nothing,
       layout: { ...nothing.layout, isOneHost: true },
       reports: [{ ...report, metrics, certificateEnd: Date.parse('9999-12-31') }],
@@ -92,20 +92,20 @@ describe('comes back as it was', () => {
         },
       ],
     }
-    expectSame({ look })
-    expect(writeSavedLook({ look })).toMatch(/^[ -~]+\n$/)
+    expectSame({ look: snapshot })
+    expect(writeSavedSnapshot({ look: snapshot })).toMatch(/^[ -~]+\n$/)
   })
 
   test('the other clusters, also if there is none', () => {
     expectSame({ look: nothing, others: [healthy, nothing], remarks: ['a remark'], since: 60 })
     expectSame({ look: nothing, others: [] })
-    expect(JSON.parse(writeSavedLook({ look: nothing }))).toEqual({ format: 1, version, look: nothing })
+    expect(JSON.parse(writeSavedSnapshot({ look: nothing }))).toEqual({ format: 1, version, look: nothing })
   })
 })
 
 test('a file of format 1 gives its answer, and so does that of each release', () => {
   const open = (path: string): string => {
-    const read = readSavedLook(readFixture(path))
+    const read = readSavedSnapshot(readFixture(path))
     return read.ok ? show(read.value.look) : expect.fail(`${path}: ${read.text}`)
   }
   expect(open('saved-looks/format-1.json')).toContain('keepalived on lvs2 is not running')
@@ -123,7 +123,7 @@ test.each([
   ['__proto__', good.replaceAll('{"name":', '{"__proto__":{"isBehindNat":true},"name":')],
 ])('ignores %s', (_, text) => {
   expect(text).not.toBe(good)
-  expect(readSavedLook(text)).toStrictEqual({ ok: true, value: Object(readSavedLook(good)).value })
+  expect(readSavedSnapshot(text)).toStrictEqual({ ok: true, value: Object(readSavedSnapshot(good)).value })
 })
 
 /** The good file with another value at this path. */
@@ -160,15 +160,16 @@ describe('refuses', () => {
       'it has an invalid value at look.layout.directors: the limit is 100',
       () => change('look.layout.directors', manyDirectors),
     ],
-    ['it is larger than the limit of 64 MB', () => `"${'a'.repeat(savedLookLimit)}"`],
+    ['it is larger than the limit of 64 MB', () => `"${'a'.repeat(savedSnapshotLimit)}"`],
     ['it is larger than the limit of 1,000,000 objects', () => '['.repeat(1_000_001)],
     ['it is larger than the limit of 4,000,000 values', () => `[${'0,'.repeat(4_000_001)}0]`],
-  ])('%s', (text, make) => expect(readSavedLook(make())).toMatchObject({ ok: false, text }))
+  ])('%s', (text, make) => expect(readSavedSnapshot(make())).toMatchObject({ ok: false, text }))
 
   test('a small file that would take long to answer', () => {
     const many = <Item>(length: number, make: (name: string) => Item) =>
       Array.from({ length }, (_, at) => make(`n${at}`))
-    const read = (more: object): string => Object(readSavedLook(change('look', { ...look, ...more }))).text
+    const read = (more: object): string =>
+      Object(readSavedSnapshot(change('look', { ...look, ...more }))).text
     const layout = { ...look.layout, realServers: many(10_001, name => ({ name, addresses: [] })) }
     expect(read({ layout })).toBeUndefined()
     expect(read({ layout: { ...layout, directors: manyDirectors.slice(1) } })).toContain(
@@ -191,7 +192,7 @@ describe('refuses', () => {
 
   test('a file that ends anywhere too early', () => {
     for (let end = 1; end < good.length - 2; end += 7)
-      expect(Object(readSavedLook(good.slice(0, end))).text).toMatch(/^it is cut off/)
+      expect(Object(readSavedSnapshot(good.slice(0, end))).text).toMatch(/^it is cut off/)
   })
 
   // In the answer of an agent, most of these would be dropped.
@@ -207,7 +208,7 @@ describe('refuses', () => {
     ['look.sources[0].model.virtualServers[0].realServers[0].checkers[0].publicQuestion', 1],
     ['since', -1],
   ])('an invalid %s', (path, value) => {
-    expect(Object(readSavedLook(change(path, value))).text?.split(':')[0]).toBe(
+    expect(Object(readSavedSnapshot(change(path, value))).text?.split(':')[0]).toBe(
       `it has an invalid value at ${path}`,
     )
   })

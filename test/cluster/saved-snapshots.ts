@@ -1,6 +1,6 @@
 import { parts } from '../../lib/checks/registry.ts'
 import { runStatus } from '../../lib/cluster/commands/status/command.ts'
-import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { type Director, probesOf, siteFile } from './lvs-failover/cluster.ts'
 
 /** The look of a live run of `status`, whose agents answer without a packet. */

@@ -2,7 +2,7 @@ import type { Failure, Outcome, Probes } from '@lvs/checks/probe'
 import type { Gap } from '@lvs/plugin'
 import { storeGap } from '@lvs/plugin/runner'
 import { formatHint } from '@lvs/plugin/text'
-import type { Snapshot } from '#wire/look.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 
 /**
  * Takes a look, and adds the first failure of the store. Only a refused write alarms, because the next write replaces a damaged file.
@@ -11,7 +11,7 @@ import type { Snapshot } from '#wire/look.ts'
 export async function watchStore(
   probes: Probes,
   isService: boolean,
-  takeLook: (probes: Probes) => Promise<Snapshot>,
+  takeSnapshot: (probes: Probes) => Promise<Snapshot>,
 ): Promise<Snapshot> {
   const gaps: Gap[] = []
   let refusal: Failure | undefined
@@ -20,15 +20,16 @@ export async function watchStore(
     if (!written.ok && written.kind === 'denied') refusal ??= written
     return written
   }
-  const look: Snapshot = await takeLook({
+  const snapshot: Snapshot = await takeSnapshot({
     ...probes,
     store: { ...probes.store, write },
     noteGap: gap => (gap.kind === storeGap.kind ? gaps.push(gap) : probes.noteGap?.(gap)),
   })
-  const addNote = (note: string): Snapshot => ({ ...look, notes: [...new Set(look.notes).add(note)] })
-  if (refusal === undefined) return gaps[0] === undefined ? look : addNote(gaps[0].reason)
+  const addNote = (note: string): Snapshot => ({ ...snapshot, notes: [...new Set(snapshot.notes).add(note)] })
+  if (refusal === undefined) return gaps[0] === undefined ? snapshot : addNote(gaps[0].reason)
   const { text: reason, hint: actions = [] } = refusal
-  if (isService) return { ...look, lapses: [...(look.lapses ?? []), { kind: 'no store', reason, actions }] }
+  if (isService)
+    return { ...snapshot, lapses: [...(snapshot.lapses ?? []), { kind: 'no store', reason, actions }] }
   return addNote(
     [`the monitoring host cannot store what it knows: ${reason}`, formatHint(actions) ?? []]
       .flat()

@@ -10,20 +10,20 @@ import * as z from 'zod'
 import { namesOf } from '#core/lists.ts'
 import { describeExcess } from './excess.ts'
 import * as field from './fields.ts'
-import { lookSchema, type Snapshot, type Source } from './look.ts'
 import { admitOlder, isOlder } from './older-text.ts'
+import { type Snapshot, type Source, snapshotSchema } from './snapshot.ts'
 
 /** A later version may add keys. Any other change needs a new number. */
 const format = 1
 
 /** Bytes. Two directors with the largest descriptions need about half of it. */
-export const savedLookLimit: number = 64_000_000
+export const savedSnapshotLimit: number = 64_000_000
 /** Each object and each value costs far more memory than its characters. */
 const max = { objects: 1_000_000, values: 4_000_000, clusters: 200, directors: 100 }
 /** A view shows each part on each director. A prediction plays each failure for all instances, and for all problems. */
 const maxPairs = { parts: 1_000_000, trackers: 1_000_000, problems: 50_000_000 }
 
-export interface SavedLook {
+export interface SavedSnapshot {
   readonly look: Snapshot
   /** The other clusters of a monitoring host. undefined if the question was about one cluster or host. */
   readonly others?: readonly Snapshot[]
@@ -33,7 +33,7 @@ export interface SavedLook {
 }
 
 /** One line of JSON, without control characters. */
-export function writeSavedLook({ look, others, remarks, since }: SavedLook): string {
+export function writeSavedSnapshot({ look, others, remarks, since }: SavedSnapshot): string {
   const keepNumber = (_: string, value: unknown) => (isNotFinite(value) ? { number: `${value}` } : value)
   return `${renderFacts({ format, version, look, others, remarks, since }, keepNumber)}\n`
 }
@@ -68,7 +68,7 @@ function adapt(schema: z.core.$ZodType): z.ZodType {
   return own.clone({ ...own.def, shape })
 }
 
-const look = (adapt(lookSchema) as z.ZodType<Snapshot>).superRefine(
+const savedSnapshotSchema = (adapt(snapshotSchema) as z.ZodType<Snapshot>).superRefine(
   ({ layout, views, sources = [], origins = [] }, context) => {
     const lists: readonly [path: string, names: readonly string[], longest?: number][] = [
       ['layout.directors', namesOf(layout.directors), max.directors],
@@ -91,8 +91,8 @@ const look = (adapt(lookSchema) as z.ZodType<Snapshot>).superRefine(
 )
 
 const content = z.object({
-  look,
-  others: list(look, max.clusters).optional(),
+  look: savedSnapshotSchema,
+  others: list(savedSnapshotSchema, max.clusters).optional(),
   remarks: list(adapt(field.text) as z.ZodString, 100).optional(),
   since: field.seconds.optional(),
 })
@@ -108,8 +108,8 @@ function refuseSize(limit: string): Failure {
   return refuse(`it is larger than the limit of ${limit}`, saveOne)
 }
 
-/** Reads what writeSavedLook() has written. The text of a failure follows the name of the file: `it is empty`. */
-export function readSavedLook(file: string): Outcome<SavedLook> {
+/** Reads what writeSavedSnapshot() has written. The text of a failure follows the name of the file: `it is empty`. */
+export function readSavedSnapshot(file: string): Outcome<SavedSnapshot> {
   const parsed = parseJson(file.replace(/^\ufeff/, '').trimEnd())
   if (!parsed.ok) return parsed
   const sent: Readonly<Record<string, unknown>> = Object(parsed.value)
@@ -135,10 +135,10 @@ export function readSavedLook(file: string): Outcome<SavedLook> {
   return refuse(shorten(clean(text), 300))
 }
 
-function limitWork(saved: SavedLook): Outcome<SavedLook> {
-  const looks = [saved.look, ...(saved.others ?? [])]
+function limitWork(saved: SavedSnapshot): Outcome<SavedSnapshot> {
+  const snapshots = [saved.look, ...(saved.others ?? [])]
   const parts = sumOf(
-    looks,
+    snapshots,
     ({ layout: { directors, realServers, vips, services } }) =>
       directors.length *
       (realServers.length + vips.length + sumOf(services, ({ servers }) => 1 + servers.length)),
@@ -148,12 +148,12 @@ function limitWork(saved: SavedLook): Outcome<SavedLook> {
       model.instances.flatMap(({ candidate }) => candidate?.conduct?.watches ?? []).map(({ name }) => name),
     ).size
   const trackers = sumOf(
-    looks,
+    snapshots,
     ({ sources = [] }) =>
       sumOf(sources, countTracked) * sumOf(sources, ({ model }) => model.instances.length),
   )
   const problems = sumOf(
-    looks,
+    snapshots,
     ({ layout, reports }) => layout.realServers.length * sumOf(reports, each => each.problems.length),
   )
   if (parts > maxPairs.parts)
@@ -186,7 +186,7 @@ function parseJson(text: string): Outcome<unknown> {
 }
 
 function findExceeded(text: string): string | undefined {
-  if (Buffer.byteLength(text) > savedLookLimit) return formatSize(savedLookLimit)
+  if (Buffer.byteLength(text) > savedSnapshotLimit) return formatSize(savedSnapshotLimit)
   let [objects, values] = [0, 0]
   for (let at = 0; at < text.length; at++) {
     if (text[at] === ',') values++

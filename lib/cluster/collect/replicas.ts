@@ -5,11 +5,11 @@ import { formatEndpoint, groupAlike, parseAddress, type Replication } from '@lvs
 import type { DatabaseResult } from '@lvs/checks/facts'
 import { namesOf } from '#core/lists.ts'
 import { AddressIndex } from '#site/plan/address-index.ts'
-import type { Snapshot } from '#wire/look.ts'
 import { listPools, listPrograms } from '#wire/older-trees.ts'
 import type { Replica } from '#wire/replication.ts'
 import { identifyReplica, isCurrent, isWaitingReplica } from '#wire/sighting-times.ts'
 import type { Sightings } from '#wire/sightings.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 
 type Seen = Pick<Snapshot, 'layout' | 'reports' | 'views' | 'direct'>
 type Named = Omit<Replica, 'service' | 'protocol'>

@@ -2,7 +2,7 @@ import { unique } from '@lvs/checks/core'
 import { withoutSecrets } from '#parsers/keepalived/without-secrets.ts'
 import { type Director, vipsOf } from '#site/file/directors.ts'
 import { listLocalPorts } from '#site/plan/listeners.ts'
-import type { Origin, Source } from '#wire/look.ts'
+import type { Origin, Source } from '#wire/snapshot.ts'
 
 /** Where the knowledge about each director comes from. */
 export function listOrigins(directors: readonly Director[]): Origin[] {

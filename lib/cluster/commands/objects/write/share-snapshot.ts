@@ -7,7 +7,7 @@ type CheckPace = Site['check']
  * Lets all services that would log in share one look. `Clients` always takes a new one, so nothing delays its alarms.
  * `Cluster` does too if it runs more often.
  */
-export function shareLook(plan: Plan, { check, share, transport }: Site): Plan {
+export function shareSnapshot(plan: Plan, { check, share, transport }: Site): Plan {
   const { whole, questions, services, configuration, standby, failover, certificates } = plan
   const paceOf = ({ interval, retry, attempts }: PlanService): CheckPace => ({
     interval: interval ?? check.interval,

@@ -4,9 +4,9 @@ import { describeFailure } from '#agent/summarize.ts'
 import { namesOf } from '#core/lists.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
 import type { NamedHost } from '#wire/layout.ts'
-import type { Snapshot } from '#wire/look.ts'
 import { listPrograms } from '#wire/older-trees.ts'
 import type { SentProgram } from '#wire/program.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 
 /**
  * Finds the hosts of --planned and --downtimes in the cluster. Only a name that a person has typed must be known: a

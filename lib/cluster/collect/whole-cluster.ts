@@ -19,9 +19,9 @@ import { makePlan } from '#site/plan/make-plan.ts'
 import { refuseUnknownTrackers } from '#site/plan/mismatches.ts'
 import type { Plan } from '#site/plan/plan.ts'
 import { describeCluster } from '#site/plan/plan-layout.ts'
-import type { Snapshot } from '#wire/look.ts'
 import { listPrograms } from '#wire/older-trees.ts'
 import type { SentProgram } from '#wire/program.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import { ratePage } from '#wire/website-answers.ts'
 import type { AskedCluster, Asking } from './agents.ts'
 import { checkConfiguration } from './configuration.ts'
@@ -98,7 +98,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
     const traffic = placeTrafficSettings(site, gathered)
     const notes: string[] = [...plan.notes, ...traffic.notes]
     const earlier = takeOver(await loadSightings(gathered.layout, given, context.probes), given, began)
-    const look = finish({
+    const snapshot = finish({
       ...gathered,
       reports: [...gathered.reports, ...compared],
       lapses: [...(gathered.lapses ?? []), ...lapses],
@@ -122,7 +122,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
       ...(notes.length > 0 && { notes }),
       ...findPlannedHosts(options, gathered),
     })
-    return { look, found, compared: compared.length }
+    return { look: snapshot, found, compared: compared.length }
   } catch (error) {
     return { look: finish(refuse(error, given)) }
   }

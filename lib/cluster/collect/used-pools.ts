@@ -6,8 +6,8 @@ import { clusterFiles } from '#probe/stored-files.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
 import { names } from '#wire/fields.ts'
 import { unpackHandover } from '#wire/handover-content.ts'
-import type { Snapshot } from '#wire/look.ts'
 import { listPools } from '#wire/older-trees.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import { openOfCluster } from './last-known.ts'
 
 /** Returns the pools that earlier runs have seen in use, and adds those of this one for the next. */

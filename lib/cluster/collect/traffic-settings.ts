@@ -7,8 +7,8 @@ import { namesOf } from '#core/lists.ts'
 import { toSiteKey } from '#site/file/service-key.ts'
 import type { Site } from '#site/file/site.ts'
 import { isGiven, type SiteTraffic } from '#site/file/site-traffic.ts'
-import type { Snapshot } from '#wire/look.ts'
 import { listPrograms } from '#wire/older-trees.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import type { TrafficSetting } from '#wire/traffic.ts'
 
 export interface PlacedSettings {

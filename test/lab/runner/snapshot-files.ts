@@ -2,8 +2,8 @@
 
 import { readFileSync, writeFileSync } from 'node:fs'
 import { constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib'
-import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
-import { readSavedLook } from '../../../lib/cluster/wire/saved-look.ts'
+import { readSavedSnapshot } from '../../../lib/cluster/wire/saved-snapshot.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 
 export function readTexts(file: URL): Map<string, string> {
   const lines = zstdDecompressSync(readFileSync(file)).toString().split('\n')
@@ -17,8 +17,8 @@ export function writeTexts(file: URL, texts: Iterable<readonly [name: string, te
   writeFileSync(file, zstdCompressSync(lines.join('\n'), { params }))
 }
 
-export function openLook(text: string): Snapshot {
-  const read = readSavedLook(text)
+export function openSnapshot(text: string): Snapshot {
+  const read = readSavedSnapshot(text)
   if (!read.ok) throw new Error(`cannot open a saved look: ${read.text}`)
   return read.value.look
 }

@@ -1,0 +1,131 @@
+/** The look at a whole cluster: a new one, or that of another service. */
+
+import type { Context } from './agent/run-check.ts'
+import { findPlannedHosts } from './collect/planned-hosts.ts'
+import { findOutputs, findPlace, findShared, readMoment, type SharedFile, share } from './collect/shared.ts'
+import { keepCluster } from './model/cluster.ts'
+import { askingOptions, type ClusterOptions, isService } from './site/options/options.ts'
+import { expandWords } from './site/options/typed-words.ts'
+import { hasTakenOver } from './wire/handover.ts'
+import type { Snapshot } from './wire/snapshot.ts'
+
+/** These options change what a run asks or finds. Services with other values get a look of their own. */
+const asking = ['config', 'config-id', 'cluster', ...askingOptions] as const
+
+export async function takeSnapshot(given: ClusterOptions, context: Context): Promise<Snapshot> {
+  const options: ClusterOptions = await expandWords(given, context.probes)
+  const declared: string[] = options['no-keepalived'] ? ['no keepalived'] : []
+  const place: SharedFile = findPlace(options, 'look', ...asking.map(name => options[name]), ...declared)
+  const snapshot =
+    (await readSnapshot(place, options, context)) ?? (await takeAndStoreSnapshot(place, options, context))
+  if (options.certificates === 'only')
+    return (await import('./recall-certificates.ts')).recallCertificates(snapshot, options, context.probes)
+  if (options.generated === undefined || snapshot.problem !== undefined) return snapshot
+  const { checkGenerated } = await import('./collect/generated.ts')
+  const lapses = await checkGenerated(snapshot, options, context.probes)
+  return lapses.length === 0 ? snapshot : { ...snapshot, lapses: [...(snapshot.lapses ?? []), ...lapses] }
+}
+
+/** Each service has its own downtimes, as they are now. */
+function addDowntimes(snapshot: Snapshot, { downtimes }: ClusterOptions): Snapshot {
+  if (snapshot.problem !== undefined) return snapshot
+  return { ...snapshot, ...findPlannedHosts({ planned: snapshot.planned ?? [], downtimes }, snapshot) }
+}
+
+async function readSnapshot(
+  place: SharedFile,
+  options: ClusterOptions,
+  { probes, deadline }: Context,
+): Promise<Snapshot | undefined> {
+  // A change counts once two runs have seen it, so they must not see the same look.
+  if (options.previous?.memory?.isChanging) return undefined
+  const shared = await findShared(place, options.shared, probes, deadline)
+  if (shared === undefined) return undefined
+  const [compared = ''] = shared.text.split(' ', 1)
+  const saved: Snapshot | undefined = readOwnSnapshot(shared.text.slice(compared.length))
+  // Only a look of its own continues what another node has handed over.
+  if (saved === undefined || !hasTakenOver(saved.sightings, options)) return undefined
+  const snapshot: Snapshot = { ...saved, isLate: undefined, age: shared.age }
+  return options.configuration
+    ? selectConfiguration(snapshot, Number(compared))
+    : addDowntimes(snapshot, options)
+}
+
+/**
+ * Reads what writeSavedSnapshot() of this version has written to the private store. Most services of a cluster do that, and the
+ * schema for files of other people would double their cost. Returns undefined for a damaged text.
+ */
+function readOwnSnapshot(text: string): Snapshot | undefined {
+  try {
+    return JSON.parse(text, text.includes('{"number":"') ? restoreNumber : undefined).look
+  } catch {
+    return undefined
+  }
+}
+
+function restoreNumber(_: string, value: unknown): unknown {
+  const { number } = Object(value)
+  return ['NaN', 'Infinity', '-Infinity'].includes(number) ? Number(number) : value
+}
+
+/** The whole look explains a director without a description in another way, so --configuration then asks for itself. */
+function selectConfiguration(snapshot: Snapshot, compared: number): Snapshot | undefined {
+  if (snapshot.sources === undefined || snapshot.sources.some(({ silence }) => silence !== undefined))
+    return undefined
+  return {
+    ...snapshot,
+    reports: snapshot.reports.slice(snapshot.reports.length - compared),
+    lapses: snapshot.lapses?.filter(({ kind }) => kind !== 'silent agent'),
+    views: [],
+    direct: undefined,
+    websites: undefined,
+    skipped: undefined,
+    isOnlyConfiguration: true,
+  }
+}
+
+async function takeAndStoreSnapshot(
+  place: SharedFile,
+  options: ClusterOptions,
+  context: Context,
+): Promise<Snapshot> {
+  const { watchStore } = await import('./collect/unstored.ts')
+  return watchStore(context.probes, isService(options), probes =>
+    retakeSnapshot(place, options, { ...context, probes }),
+  )
+}
+
+async function addPast(snapshot: Snapshot, options: ClusterOptions, { probes }: Context): Promise<Snapshot> {
+  if (options.standby || snapshot.problem !== undefined || snapshot.isOnlyConfiguration) return snapshot
+  const { savePast } = await import('./save-past.ts')
+  return savePast(snapshot, keepCluster(addDowntimes(snapshot, options)), options, probes)
+}
+
+async function retakeSnapshot(
+  place: SharedFile,
+  options: ClusterOptions,
+  context: Context,
+): Promise<Snapshot> {
+  const { probes, deadline } = context
+  const isShared: boolean = options.shared !== undefined && !options.configuration && !options.standby
+  const moment = isShared ? await readMoment(probes, deadline) : undefined
+  const outputs = new Map<string, string | undefined>()
+  const { look: present, compared = 0 } = await (await import('./collect/whole-cluster.ts')).surveyWhole(
+    { ...options, downtimes: undefined },
+    { ...context, onOutputs: (address, sent) => outputs.set(address, sent) },
+  )
+  const snapshot: Snapshot = await addPast(present, options, context)
+  const own: Snapshot = addDowntimes(snapshot, options)
+  if (moment === undefined) return own
+  const text: string = (await import('./wire/saved-snapshot.ts')).writeSavedSnapshot({ look: snapshot })
+  await Promise.all([
+    share(place, `${compared} ${text.trimEnd()}`, moment, probes),
+    // A silent agent must not keep its last outputs.
+    ...[...outputs].map(([address, sent = '[]']) =>
+      share(findOutputs(options, address), sent, moment, probes),
+    ),
+  ])
+  const { recordSnapshot } = await import('./history.ts')
+  await recordSnapshot(own, options, probes, { text, interval: options.shared?.seconds })
+  return own
+}
