@@ -14,6 +14,6 @@ function loadModel(): typeof import('../../lib/cluster/model/cluster.ts') {
   return require('../../lib/cluster/model/cluster.ts')
 }
 
-function loadJudge(): typeof import('../../lib/cluster/tell/cluster-check.ts') {
-  return require('../../lib/cluster/tell/cluster-check.ts')
+function loadJudge(): typeof import('../../lib/cluster/report/cluster-check.ts') {
+  return require('../../lib/cluster/report/cluster-check.ts')
 }

@@ -1,6 +1,6 @@
 import { keepCluster, makeCluster } from '../../lib/cluster/model/cluster.ts'
-import type { Explanation } from '../../lib/cluster/tell/explanation.ts'
-import { type Summary, summarizeCluster } from '../../lib/cluster/tell/summary.ts'
+import type { Explanation } from '../../lib/cluster/report/explanation.ts'
+import { type Summary, summarizeCluster } from '../../lib/cluster/report/summary.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 
 /** Returns a copy whose model is built only once, as in a real run. Use it to ask many questions about one snapshot. */

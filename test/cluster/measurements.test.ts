@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { findFirstExpiry } from '../../lib/cluster/commands/status/page/certificates.ts'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
-import { listTables, listTakeovers } from '../../lib/cluster/tell/measurements.ts'
+import { listTables, listTakeovers } from '../../lib/cluster/report/measurements.ts'
 import type { Instance, Past, View } from '../../lib/cluster/wire/answer.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { healthy, recorded } from './support.ts'

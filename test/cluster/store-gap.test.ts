@@ -1,8 +1,8 @@
 /** A healthy host has a read-only store. */
 import { expect, test } from 'vitest'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
-import { judgeFailover } from '../../lib/cluster/tell/failover-check.ts'
-import { describeUnchecked } from '../../lib/cluster/tell/words/gaps.ts'
+import { judgeFailover } from '../../lib/cluster/report/failover-check.ts'
+import { describeUnchecked } from '../../lib/cluster/report/words/gaps.ts'
 import { renderText } from '../../lib/plugin/output/render.ts'
 import { state } from '../../lib/plugin/result/finding.ts'
 import { type Gap, storeGap } from '../../lib/plugin/result/gap.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
+import { listStretches } from '../../lib/cluster/report/words/stretches.ts'
 import { emptyLayout } from '../../lib/cluster/site/plan/layout.ts'
-import { listStretches } from '../../lib/cluster/tell/words/stretches.ts'
 import type { History, Instance, LogEvent, View } from '../../lib/cluster/wire/answer.ts'
 import { logNotes } from '../../lib/cluster/wire/write-answer.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
-import { judgeFailover } from '../../lib/cluster/tell/failover-check.ts'
+import { judgeFailover } from '../../lib/cluster/report/failover-check.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import { writeAnswer } from '../../lib/cluster/wire/write-answer.ts'
 import { healthy } from '../cluster/support.ts'

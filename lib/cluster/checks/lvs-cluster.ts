@@ -1,6 +1,6 @@
 import type { Check } from '@lvs/checks/runtime'
 import { makeCluster } from '#model/cluster.ts'
-import { judgeCluster } from '#tell/cluster-check.ts'
+import { judgeCluster } from '#report/cluster-check.ts'
 import { defineClusterCheck } from './define-cluster.ts'
 
 /** check_lvs_cluster: what is wrong with this cluster? */

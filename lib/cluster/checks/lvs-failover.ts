@@ -1,9 +1,9 @@
 import { type Check, defineCheck, defineMode, parts } from '@lvs/checks/runtime'
 import { makeCluster } from '#model/cluster.ts'
+import { judgeFailover } from '#report/failover-check.ts'
+import { listFailoverLabels } from '#report/labels.ts'
 import { failoverRules } from '#rules/failover.ts'
 import { failoverIdle, failoverOptions, validateFailover } from '#site/options/failover-options.ts'
-import { judgeFailover } from '#tell/failover-check.ts'
-import { listFailoverLabels } from '#tell/labels.ts'
 
 /** check_lvs_failover: would clients still be served if one thing failed now? */
 export const check: Check = defineCheck({

@@ -20,9 +20,9 @@ export type Unnoticed =
       readonly trackers: Trackers
     }
 
-type Told = readonly [because: string, action: Action]
+type Explained = readonly [because: string, action: Action]
 
-export function explainStay(reason: Unnoticed | Obstacle, subject: Subject): Told {
+export function explainStay(reason: Unnoticed | Obstacle, subject: Subject): Explained {
   const { instance } = subject
   const untracked = 'keepalived does not track the service'
   const track = `to track_script of ${instance} on all directors`
@@ -70,7 +70,7 @@ export function explainStay(reason: Unnoticed | Obstacle, subject: Subject): Tol
   }
 }
 
-function explainScript(kind: 'not-run' | 'not-yet' | 'hangs', tracker: TrackerState): Told {
+function explainScript(kind: 'not-run' | 'not-yet' | 'hangs', tracker: TrackerState): Explained {
   const { name, program = name, refusal, fall = 1, interval = 1 } = tracker
   const script = nameTrackers([tracker])
   if (kind === 'hangs')
@@ -88,7 +88,7 @@ function explainScript(kind: 'not-run' | 'not-yet' | 'hangs', tracker: TrackerSt
 const promptSeconds = 5
 
 /** @param isLogged otherwise only the role shows that they have not failed */
-function explainBlind(trackers: Trackers, isLogged: boolean): Told {
+function explainBlind(trackers: Trackers, isLogged: boolean): Explained {
   const scripts = trackers.filter(({ kind }) => kind === 'script')
   const verb =
     isLogged && scripts.length === trackers.length
@@ -106,8 +106,8 @@ function explainBlind(trackers: Trackers, isLogged: boolean): Told {
     : [text, fix(`Let ${scripts[0].name} send a request to the service, and fail if that fails`)]
 }
 
-export function explainRefusal(program: string, refusal: Refusal = 'cannot start'): Told {
-  const tell = (why: string, remedy: string): Told => [
+export function explainRefusal(program: string, refusal: Refusal = 'cannot start'): Explained {
+  const tell = (why: string, remedy: string): Explained => [
     `${program} ${why}`,
     fix(`${remedy}, and reload keepalived`),
   ]
@@ -137,7 +137,7 @@ const settings: Readonly<Partial<Record<Deafness, string>>> = {
   VIPs: 'list of VIPs',
 }
 
-function describeDeafness({ director, sender, reason, own, theirs }: Obstacle & { kind: 'deaf' }): Told {
+function describeDeafness({ director, sender, reason, own, theirs }: Obstacle & { kind: 'deaf' }): Explained {
   if (reason === 'packet filter')
     return [
       `a packet filter keeps the adverts of ${sender} from ${director}`,

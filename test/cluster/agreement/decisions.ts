@@ -1,7 +1,7 @@
 import { makeOutlook } from '../../../lib/cluster/predict/outlook/outlook.ts'
 import { type Prediction, stateOf } from '../../../lib/cluster/predict/prediction.ts'
+import { listStretches } from '../../../lib/cluster/report/words/stretches.ts'
 import type { Finding } from '../../../lib/cluster/rules/findings.ts'
-import { listStretches } from '../../../lib/cluster/tell/words/stretches.ts'
 import { readMemory } from '../../../lib/cluster/wire/memory.ts'
 import { listDecisions } from '../generated/distort.ts'
 import { questions, type Views } from './views.ts'

@@ -3,7 +3,7 @@
 import { nameService } from '../../../lib/cluster/model/names.ts'
 import { hasMoved } from '../../../lib/cluster/predict/moves.ts'
 import { stateOf } from '../../../lib/cluster/predict/prediction.ts'
-import { roleNumbers } from '../../../lib/cluster/tell/metrics/families.ts'
+import { roleNumbers } from '../../../lib/cluster/report/metrics/families.ts'
 import { readMemory } from '../../../lib/cluster/wire/memory.ts'
 import { formatPhrase } from '../../../lib/plugin/result/phrase.ts'
 import { exitCodes, type State, worst } from '../../../lib/plugin/result/state.ts'

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import type { Summary } from '../../../lib/cluster/tell/summary.ts'
+import type { Summary } from '../../../lib/cluster/report/summary.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { logNotes } from '../../../lib/cluster/wire/write-answer.ts'
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { fix } from '../../../lib/checks/core/action.ts'
+import { writeStep } from '../../../lib/cluster/report/pager/mail.ts'
 import { emptyLayout } from '../../../lib/cluster/site/plan/layout.ts'
-import { writeStep } from '../../../lib/cluster/tell/pager/mail.ts'
 import { diagnose, explainAll } from '../diagnose.ts'
 import { healthy, recorded, reportOf, show, withReports } from '../support.ts'
 import { ask, withPorts } from './support.ts'

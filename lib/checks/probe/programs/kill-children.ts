@@ -48,8 +48,8 @@ export function startGuarded(start: () => ChildProcess, signal: NodeJS.Signals):
   const child = start()
   if (child.pid === undefined) return child
   const at: number = running.includes('') ? running.indexOf('') : running.length
-  tellGuard(at, `${signal.slice(3)}:${child.pid}`)
-  child.once('exit', () => tellGuard(at, ''))
+  notifyGuard(at, `${signal.slice(3)}:${child.pid}`)
+  child.once('exit', () => notifyGuard(at, ''))
   return child
 }
 
@@ -64,7 +64,7 @@ async function endGuard(): Promise<void> {
   })
 }
 
-function tellGuard(at: number, entry: string): void {
+function notifyGuard(at: number, entry: string): void {
   running[at] = entry
   guard?.stdin?.write(`${at} ${entry}\n`)
 }

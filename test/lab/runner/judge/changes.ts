@@ -1,5 +1,5 @@
 /** Compares the output of `status` with the changed settings of a scenario. */
-import type { Summary } from '../../../../lib/cluster/tell/summary.ts'
+import type { Summary } from '../../../../lib/cluster/report/summary.ts'
 import type { ChangedSetting, Expected } from '../scenario.ts'
 
 export function* compareChanges({ changes }: Expected, summary: Summary, output: string): Generator<string> {

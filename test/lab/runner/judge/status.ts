@@ -5,7 +5,7 @@ import { makeStatus } from '../../../../lib/cluster/commands/status/output/statu
 import { renderStatus } from '../../../../lib/cluster/commands/status/output/text.ts'
 import type { Fault } from '../../../../lib/cluster/model/fault.ts'
 import type { Problem } from '../../../../lib/cluster/model/problem.ts'
-import type { Summary } from '../../../../lib/cluster/tell/summary.ts'
+import type { Summary } from '../../../../lib/cluster/report/summary.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import { readCall } from '../../../../lib/plugin/run/call.ts'
 import { withModel } from '../../../cluster/diagnose.ts'

@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib'
+import { roleNumbers } from '#report/metrics/families.ts'
 import type { Site } from '#site/file/site.ts'
-import { roleNumbers } from '#tell/metrics/families.ts'
 import type { GeneratedFile } from '../files.ts'
 import {
   arrange,

@@ -1,7 +1,7 @@
 /** Icons and small charts. Each state has its own shape, so the page needs no colour. */
 
 import type { State } from '@lvs/plugin'
-import type { Verdict } from '#tell/pager/verdicts.ts'
+import type { Verdict } from '#report/pager/verdicts.ts'
 import { maxRuns } from './board.ts'
 import { html, type Markup } from './markup.ts'
 

@@ -1,8 +1,8 @@
 import { describeAge, uniqueBy } from '@lvs/checks/core'
 import { count } from '@lvs/plugin/text'
 import { formatTime } from '#core/time.ts'
-import { listStretches } from '#tell/words/stretches.ts'
-import { listEvents, type Moment, makeTimeline } from '#tell/words/timeline.ts'
+import { listStretches } from '#report/words/stretches.ts'
+import { listEvents, type Moment, makeTimeline } from '#report/words/timeline.ts'
 import type { Board, Run } from './board.ts'
 import { html, type Markup } from './markup.ts'
 

@@ -2,7 +2,7 @@ import { groupAlike, orderBy, sumOf } from '@lvs/checks/core'
 import { severity } from '@lvs/plugin'
 import { count, joinWords, plural } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
-import { sumRates } from '#tell/rates.ts'
+import { sumRates } from '#report/rates.ts'
 import type { FaultMark } from './marks.ts'
 import type { Picture } from './picture.ts'
 import {

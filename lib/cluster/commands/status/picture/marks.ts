@@ -2,7 +2,7 @@
 
 import { type State, severity, worst } from '@lvs/plugin'
 import { isOfWebsite, type Problem } from '#model/problem.ts'
-import type { Summary } from '#tell/summary.ts'
+import type { Summary } from '#report/summary.ts'
 
 /** Something is wrong here. */
 export interface FaultMark {

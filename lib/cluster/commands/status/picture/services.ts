@@ -19,7 +19,7 @@ import type { Cluster } from '#model/cluster.ts'
 import { nameService } from '#model/names.ts'
 import type { Service } from '#model/parts.ts'
 import type { Problem } from '#model/problem.ts'
-import type { Rates, RatesOfParts } from '#tell/rates.ts'
+import type { Rates, RatesOfParts } from '#report/rates.ts'
 import type { FaultMark, Marked, Marks } from './marks.ts'
 
 interface Measured {
