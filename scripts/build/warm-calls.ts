@@ -108,7 +108,7 @@ export const unreachedByWarmCalls: readonly string[] = [
   'lib/checks/lvs-director/log/judge/lowered-priority.ts',
   'lib/checks/lvs-director/roles/',
   'lib/checks/lvs-realserver/path/gather/choose-clients.ts',
-  'lib/checks/lvs-realserver/path/gather/ways.ts',
+  'lib/checks/lvs-realserver/path/gather/client-paths.ts',
   'lib/checks/lvs-realserver/proxy/',
   'lib/checks/vip-conflict/requests/',
   'lib/cluster/agent/settings/',

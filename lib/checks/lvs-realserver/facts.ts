@@ -132,7 +132,7 @@ export interface LocalFacts {
     readonly 6?: Outcome<readonly DefaultRoute[]>
   }
   /** Only for a family whose default route does not lead to the directors. */
-  readonly waysBack?: { readonly 4?: WayBack; readonly 6?: WayBack }
+  readonly waysBack?: { readonly 4?: ReturnPath; readonly 6?: ReturnPath }
   readonly path?: PathFacts
   /** What the counters of the kernel show since earlier runs. */
   readonly losses?: Losses
@@ -161,7 +161,7 @@ export interface LocalFacts {
 }
 
 /** How answers can return through the directors without a default route to them. */
-export interface WayBack {
+export interface ReturnPath {
   /** It leads to the directors: for the network of the clients, or in a table that a routing rule selects. */
   readonly route?: TableRoute
   /** The directors also translate the address of the client. undefined if no connection can show that. */

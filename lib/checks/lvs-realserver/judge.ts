@@ -14,8 +14,8 @@ import { judgeLoad, loadMetrics } from './load/judge.ts'
 import { judgeOnDirector } from './on-director/judge.ts'
 import type { RealServerOptions } from './options.ts'
 import { judgePacketFilter } from './packet-filter/judge.ts'
+import { judgeHalfOpen } from './path/judge/client-paths.ts'
 import { judgePath } from './path/judge/judge.ts'
-import { judgeHalfOpen } from './path/judge/ways.ts'
 import {
   joinServices,
   judgeBacklog,

@@ -42,7 +42,7 @@ import { judgeUdp } from './udp/judge.ts'
 import { nameCommonCause } from './udp/judge-datagrams.ts'
 import type { UdpGiven } from './udp/options.ts'
 import { findMedianTime, isRefusedOverUdp, judgeConnections } from './vip/judge/connections.ts'
-import { adviseNext, judgeOwnVip, nameCause, reportOwnNetwork } from './vip/judge/way.ts'
+import { adviseNext, judgeOwnVip, nameCause, reportOwnNetwork } from './vip/judge/path.ts'
 
 export function judgeHttpService(facts: ServiceFacts<HttpAttempt>, options: HttpGiven): Finding {
   const vip = { host: addressOf(options), port: portOf(options) }

@@ -23,6 +23,11 @@ import {
   nameHolders,
   playAll,
 } from './moves.ts'
+import { describeDifferences, judgeGateway } from './path/differences.ts'
+import type { Aftermath } from './path/follow.ts'
+import { listScripts } from './path/handicaps.ts'
+import { judgeServicePaths } from './path/judge.ts'
+import { listProven } from './path/precedents.ts'
 import {
   countBroken,
   makePrediction,
@@ -35,11 +40,6 @@ import {
 import { judgePresent } from './present.ts'
 import { judgeStandbyData } from './replicas.ts'
 import { judgeCutConnections } from './services/losses.ts'
-import { describeDifferences, judgeGateway } from './way/differences.ts'
-import type { Aftermath } from './way/follow.ts'
-import { listScripts } from './way/handicaps.ts'
-import { judgeWays } from './way/judge.ts'
-import { listProven } from './way/precedents.ts'
 
 /** Plays some events through VRRP and IPVS, and judges what clients get afterwards. */
 export function assess(cluster: Cluster, question: Question, events: readonly Event[]): Played {
@@ -49,7 +49,7 @@ export function assess(cluster: Cluster, question: Question, events: readonly Ev
     const services = moveServices(cluster.situation, { after, vips }, findLeaders(cluster))
     const ofReplicas = judgeStandbyData(vips, cluster)
     const concerns = [
-      ...judgeWays(cluster, { events, after, vips, services, isPlanned }),
+      ...judgeServicePaths(cluster, { events, after, vips, services, isPlanned }),
       ...judgeLeaders(vips, after, cluster),
       ...ofReplicas.concerns,
       ...judgeGateway(vips, cluster),
@@ -158,7 +158,7 @@ export function judgeIdle(cluster: Cluster): Pick<Aftermath, 'vips'> & Pick<Pred
   const { after, vips } = playAll(cluster, [makeIdleEvent(cluster)])
   const doubts = listGeneralDoubts(cluster)
   const aftermath = { events: [], after, vips, services: [], isPlanned: false }
-  return { vips, concerns: doubts.length > 0 ? doubts : judgeWays(cluster, aftermath) }
+  return { vips, concerns: doubts.length > 0 ? doubts : judgeServicePaths(cluster, aftermath) }
 }
 
 /** A real server moves no VIP, but its clients need a director too. */

@@ -160,7 +160,7 @@ function judgeMove(problem: Problem, from: readonly string[], to: string, cluste
 
 /** The problems that may be the reason for a failed request. A program on the directors needs no IPVS. */
 function listRelated({ services: [service] = new Set() }: Problem, cluster: Cluster): Problem[] {
-  const isOnTheWay = ({ services, vips, servers, breaks = [] }: Problem) =>
+  const isOnThePath = ({ services, vips, servers, breaks = [] }: Problem) =>
     service === undefined ||
     (services?.has(service) ??
       (servers && service.servers.some(({ address }) => servers.has(cluster.index.nameOf(address)))) ??
@@ -169,6 +169,6 @@ function listRelated({ services: [service] = new Set() }: Problem, cluster: Clus
   const isFelt = (each: Problem) =>
     each.place === 'real server' ? listHurting(cluster).includes(each) : doClientsNotice(each)
   return cluster.problems.filter(
-    each => each.place !== 'service' && each.shows !== 'answers' && isOnTheWay(each) && isFelt(each),
+    each => each.place !== 'service' && each.shows !== 'answers' && isOnThePath(each) && isFelt(each),
   )
 }

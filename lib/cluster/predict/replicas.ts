@@ -13,8 +13,8 @@ import type { Concern } from '#model/problem.ts'
 import type { ServiceCourse } from '#simulation/ipvs/course.ts'
 import type { Replica } from '#wire/replication.ts'
 import type { Move } from './moves.ts'
+import { groupArrivals } from './path/handicaps.ts'
 import type { Subject } from './services/subjects.ts'
-import { groupArrivals } from './way/handicaps.ts'
 import { aboutServices, cannotPredict } from './words.ts'
 
 /** One of these replicas gets the writers of the service. */

@@ -3,9 +3,9 @@ import type {
   PathFacts,
   Rejections,
   ServerAnswers,
+  ServerPathFacts,
   VirtualAnswers,
   VmacSettings,
-  WayFacts,
 } from '../../../lib/checks/lvs-director/path/facts.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import {
@@ -100,14 +100,14 @@ export function withRejections(about: Partial<Rejections>): Edit {
   return withPath({ rejections: [{ ...tunnel, services: ['TCP 192.0.2.10:80'], ...counted, ...about }] })
 }
 
-const way: WayFacts = {
+const way: ServerPathFacts = {
   address: '192.0.2.22',
   isUsed: false,
   route: success({ type: 'unicast', device: 'eth0', gateway: undefined, source: '192.0.2.2' }),
   entry: '192.0.2.0/24',
   network: { interface: 'eth0', isRunning: true, isWithoutArp: false },
 }
-export const withWays = (...ways: readonly Partial<WayFacts>[]) =>
+export const withWays = (...ways: readonly Partial<ServerPathFacts>[]) =>
   withPath({ ways: ways.map(about => ({ ...way, ...about })) })
 const refused = (reason: string) =>
   failure('unreachable', `ip -j route get 192.0.2.22 ended with exit code 2: 'RTNETLINK answers: ${reason}'`)

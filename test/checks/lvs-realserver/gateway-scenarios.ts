@@ -1,4 +1,4 @@
-import type { LocalFacts, WayBack } from '../../../lib/checks/lvs-realserver/facts.ts'
+import type { LocalFacts, ReturnPath } from '../../../lib/checks/lvs-realserver/facts.ts'
 import { success } from '../../../lib/checks/probe/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { known, replace, scene } from './edit-facts.ts'
@@ -6,7 +6,7 @@ import { known, replace, scene } from './edit-facts.ts'
 const router = success([{ gateway: '10.99.0.12', device: 'eth0', metric: 0 }])
 
 /** The default route leads to a router. @param isVip the gateway is also the VIP of the clients */
-const withWayBack = (back: WayBack, more: Partial<LocalFacts> = {}, isVip = false) =>
+const withWayBack = (back: ReturnPath, more: Partial<LocalFacts> = {}, isVip = false) =>
   scene(
     'nat-well',
     replace({ defaultRoutes: { 4: router }, waysBack: { 4: back }, ...more }),
@@ -28,7 +28,9 @@ const waiting = (waitsFor: number): Partial<LocalFacts> => ({
   },
 })
 
-const forClients: WayBack = { route: { destination: '192.0.2.0/24', gateway: '10.99.0.254', table: 'main' } }
+const forClients: ReturnPath = {
+  route: { destination: '192.0.2.0/24', gateway: '10.99.0.254', table: 'main' },
+}
 
 export const gatewayScenarios: Scenarios = {
   'NAT: all is well': { facts: scene('nat-well'), state: 'OK', names: ['8080', '10.99.0.254', '0.49'] },

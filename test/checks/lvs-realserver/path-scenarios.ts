@@ -1,4 +1,4 @@
-import type { PathFacts, Way } from '../../../lib/checks/lvs-realserver/path/facts.ts'
+import type { ClientPath, PathFacts } from '../../../lib/checks/lvs-realserver/path/facts.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import {
@@ -16,7 +16,7 @@ import {
 // The ways are what -vvv printed on hosts in network namespaces, with these faults.
 
 const client = '10.99.0.77'
-const near: Way = {
+const near: ClientPath = {
   client,
   isKnown: true,
   served: vip,
@@ -26,7 +26,7 @@ const near: Way = {
   all: 1,
   answer: success({ type: 'unicast', device: 'eth0', gateway: undefined, source: undefined }),
 }
-const beyond: Way = { ...near, client: '203.0.113.5', isNear: false }
+const beyond: ClientPath = { ...near, client: '203.0.113.5', isNear: false }
 const leave = (device: string, gateway?: string) =>
   success({ type: 'unicast', device, gateway, source: undefined })
 const refuse = (message: string) =>
@@ -36,8 +36,8 @@ const shaper = { name: 'eth0', removal: 'tc qdisc del dev eth0 root' }
 
 const withPath = (path: Partial<PathFacts>) =>
   scene('dr-well', replace({ path: { ways: [near], beyond: [], ...path } }))
-const withWays = (...ways: readonly Way[]) => withPath({ ways })
-const natWith = (way: Partial<Way>) =>
+const withWays = (...ways: readonly ClientPath[]) => withPath({ ways })
+const natWith = (way: Partial<ClientPath>) =>
   scene(
     'nat-well',
     replace({ path: { beyond: [], ways: [{ ...near, served: '10.99.0.21', isBehindNat: true, ...way }] } }),

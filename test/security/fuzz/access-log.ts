@@ -2,7 +2,7 @@ import { parseNginxFile, readNginxConfig } from '../../../lib/checks/balancers/n
 import { chooseLogs } from '../../../lib/checks/balancers/nginx/logs/ends.ts'
 import { isServerError, prepareEndings } from '../../../lib/checks/balancers/nginx/logs/failures.ts'
 import { readLines } from '../../../lib/checks/balancers/nginx/logs/format.ts'
-import { prepareWays } from '../../../lib/checks/balancers/nginx/logs/ways.ts'
+import { preparePaths } from '../../../lib/checks/balancers/nginx/logs/request-paths.ts'
 import { readFixtures, type Target } from './target.ts'
 
 const border: string = '\n---\n'
@@ -18,7 +18,7 @@ export const accessLog: Target = {
     const { sites = [] } = readNginxConfig(parseNginxFile(file) ?? [])
     const findEnding = prepareEndings(text.split('\n').map(line => ({ time: 0, text: line })))
     return chooseLogs(sites, () => true).flatMap(log => {
-      const findWays = prepareWays(log.sites, new Map(), ways => ways)
+      const findWays = preparePaths(log.sites, new Map(), ways => ways)
       return [...readLines(text, log.lineFormat)].map(line => {
         const ways = findWays(line) ?? []
         return isServerError(line) ? findEnding(line, ways) : ways.length

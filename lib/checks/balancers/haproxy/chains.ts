@@ -5,16 +5,16 @@ import type { ConfiguredPool } from '../proxy/proxy.ts'
 import type { Route } from '../tree.ts'
 import type { Bind } from './conditions.ts'
 import { type Section, select } from './sections.ts'
-import { followRules, type Targets, type Way } from './websites.ts'
+import { followRules, type Routing, type Targets } from './websites.ts'
 
-type Website = Way['websites'][number]
+type Website = Routing['websites'][number]
 
 /** The next frontend, as the clients of a pool reach it. */
 interface Link extends Bind {
   readonly section: Section
 }
 
-export type Follow = (section: Section, bind: Bind, certified: readonly (readonly string[])[]) => Way
+export type Follow = (section: Section, bind: Bind, certified: readonly (readonly string[])[]) => Routing
 
 const max = { depth: 3, links: 10, routes: 100, websites: 2_000 }
 
@@ -25,10 +25,10 @@ export function followChains(
   targets: Targets,
 ): Follow {
   const links: ReadonlyMap<string | undefined, Link> = findLinks(fronts, pools)
-  const known = new Map<string, Way>()
-  const follow = (outer: Way, depth: number): Way => {
+  const known = new Map<string, Routing>()
+  const follow = (outer: Routing, depth: number): Routing => {
     if (links.size === 0) return outer
-    const inner = new Map<string | undefined, Way>()
+    const inner = new Map<string | undefined, Routing>()
     const gaps = [...outer.gaps]
     for (const pool of new Set(outer.websites.flatMap(({ routes }) => routes.map(each => each.pool)))) {
       const link: Link | undefined = links.get(pool)
@@ -79,10 +79,13 @@ function findLinks(fronts: readonly Section[], pools: readonly ConfiguredPool[])
   )
 }
 
-function continueWebsite(website: Website, inner: ReadonlyMap<string | undefined, Way>): readonly Website[] {
+function continueWebsite(
+  website: Website,
+  inner: ReadonlyMap<string | undefined, Routing>,
+): readonly Website[] {
   const { names, routes } = website
   const [only, other] = routes
-  const whole: Way | undefined =
+  const whole: Routing | undefined =
     names.length === 0 && other === undefined && only?.path === undefined ? inner.get(only?.pool) : undefined
   if (whole !== undefined) return whole.websites
   const continued = routes.slice(0, max.routes).flatMap((route): Route | Route[] => {

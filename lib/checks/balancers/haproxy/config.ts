@@ -29,7 +29,14 @@ import {
   usesEnvironment,
 } from './sections.ts'
 import { readInterval, readTimeouts, type Timeouts, timeToNotice } from './timing.ts'
-import { answersAll, type Detours, listDetours, showsStatistics, type Targets, type Way } from './websites.ts'
+import {
+  answersAll,
+  type Detours,
+  listDetours,
+  type Routing,
+  showsStatistics,
+  type Targets,
+} from './websites.ts'
 
 /** @param lists the texts of the maps and lists that listNameFiles() has named */
 export function parseHaproxyConfig(
@@ -226,8 +233,8 @@ function toTarget(written: string): string {
 }
 
 function readEntrances(section: Section, follow: Follow, lists: Targets['lists']): Entrance[] {
-  const ways = new Map<string, Way>()
-  const doubtful: Way = {
+  const paths = new Map<string, Routing>()
+  const doubtful: Routing = {
     websites: [],
     forAcme: [],
     gaps: [
@@ -246,18 +253,18 @@ function readEntrances(section: Section, follow: Follow, lists: Targets['lists']
     if (listening === undefined) return []
     if (conditional.includes(line)) return { name: section.name, ...listening, ...doubtful }
     const bind: Bind = { ports: listening.ports, usesTls: options.includes('ssl') }
-    const way: Way = ways.getOrInsertComputed(JSON.stringify([bind, options]), () => {
+    const path: Routing = paths.getOrInsertComputed(JSON.stringify([bind, options]), () => {
       const certificates = [...new Set(listCertificateFiles(options))].flatMap(file =>
         readCertificateList(lists.get(file) ?? ''),
       )
-      const found: Way = follow(
+      const found: Routing = follow(
         section,
         bind,
         certificates.map(({ names }) => names),
       )
       return { ...found, websites: addAccess(found.websites, section, options, certificates) }
     })
-    return { name: section.name, ...listening, ...way }
+    return { name: section.name, ...listening, ...path }
   })
 }
 

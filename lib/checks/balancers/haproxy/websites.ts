@@ -20,7 +20,7 @@ import {
 } from './conditions.ts'
 import { inherit, type Line, readSections, type Section, select } from './sections.ts'
 
-export type Way = Pick<Entrance, 'websites' | 'namePatterns' | 'forAcme' | 'gaps'>
+export type Routing = Pick<Entrance, 'websites' | 'namePatterns' | 'forAcme' | 'gaps'>
 
 export interface Targets {
   /** The names of all backends, and of those that are pools. */
@@ -118,9 +118,9 @@ export function followRules(
   bind: Bind,
   targets: Targets,
   certified: readonly (readonly string[])[],
-): Way {
+): Routing {
   const readRule = readConditions(section, bind, targets.lists)
-  const gaps: Way['gaps'][number][] = []
+  const gaps: Routing['gaps'][number][] = []
   const addGap = (reason: string) => gaps.push({ subject: `the websites of ${section.name}`, reason })
   // Only a rule for whole names shows that a website needs no pool.
   const choices: Choice[] = listAnswers(section)
@@ -255,7 +255,7 @@ function groupWebsites(
   mentioned: readonly (readonly string[])[],
   orphans: ReadonlySet<string>,
   { pools, empty }: Targets,
-): Omit<Way, 'gaps'> {
+): Omit<Routing, 'gaps'> {
   const { acme = [], usual = [] } = Object.groupBy(choices, ({ path = '', backend = '' }) =>
     isForAcme(path, backend) ? 'acme' : 'usual',
   )

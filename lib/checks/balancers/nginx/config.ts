@@ -7,7 +7,7 @@ import { type Directive, flatten, select } from './directives.ts'
 import { findServerName, type NginxConfig, preparePlaces, type Site } from './logs/sites.ts'
 import { readMaps } from './maps.ts'
 import { listNeeds } from './needs.ts'
-import { listPasses, type Module, readServerBlock, type Way } from './server-block.ts'
+import { listPasses, type Module, type Routing, readServerBlock } from './server-block.ts'
 
 export const deepestBlock: number = 30
 
@@ -95,9 +95,9 @@ function listErrorLogs(top: readonly Directive[], modules: readonly Directive[])
   return [...all].filter(path => /^\/(?!dev\/)/.test(path))
 }
 
-type Listening = Entrance & Way & { readonly server: Directive; readonly options: readonly string[] }
+type Listening = Entrance & Routing & { readonly server: Directive; readonly options: readonly string[] }
 
-function listEntrances(server: Directive, module: Directive, way: Way): Listening[] {
+function listEntrances(server: Directive, module: Directive, path: Routing): Listening[] {
   const { block = [] } = server
   const given: (readonly string[])[] = select(block, 'listen').map(({ words }) => words.slice(1))
   const lines = given.length === 0 && module.words[0] === 'http' ? [['80']] : given
@@ -105,7 +105,7 @@ function listEntrances(server: Directive, module: Directive, way: Way): Listenin
     if (written.startsWith('unix:') || options.includes('udp') || options.includes('quic')) return []
     const listening = parseListening(/^[\d-]+$/.test(written) ? `:${written}` : written)
     const own = listening ?? parseListening(`${written}:80`)
-    return own === undefined ? [] : { name: '', ...own, ...way, server, options }
+    return own === undefined ? [] : { name: '', ...own, ...path, server, options }
   })
 }
 

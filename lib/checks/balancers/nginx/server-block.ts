@@ -45,7 +45,7 @@ export function listPasses(
   })
 }
 
-export type Way = Pick<Entrance, 'websites' | 'namePatterns' | 'forAcme' | 'foreign' | 'gaps'> & {
+export type Routing = Pick<Entrance, 'websites' | 'namePatterns' | 'forAcme' | 'foreign' | 'gaps'> & {
   /** For each website: the pools of each location. */
   readonly byLocation: readonly ReadonlyMap<string, readonly string[]>[]
 }
@@ -81,7 +81,7 @@ export function readServerBlock(
   block: readonly Directive[],
   module: Module,
   pools: Map<string, ConfiguredPool>,
-): Way {
+): Routing {
   const all: Directive[] = flatten(block)
   const written: string[] = select(block, 'server_name').flatMap(({ words }) => words.slice(1))
   const names: string[] = readNames(written)

@@ -10,7 +10,7 @@ export interface PathFacts {
   /** How many clients get answers. Only if this host has VIPs. */
   readonly answers?: Outcome<readonly VirtualAnswers[]>
   /** Some of the real servers to which a packet may find no way. */
-  readonly ways?: readonly WayFacts[]
+  readonly ways?: readonly ServerPathFacts[]
   /** Pings to real servers, if some of them got lost. */
   readonly losses?: readonly PingLoss[]
   readonly cables?: readonly PingedServer[]
@@ -156,7 +156,7 @@ export interface ServerAnswers {
 }
 
 /** What the kernel does with packets to a real server. */
-export interface WayFacts {
+export interface ServerPathFacts {
   readonly address: string
   /** It gets clients: its weight in the IPVS table is above 0. */
   readonly isUsed: boolean

@@ -7,7 +7,7 @@ import { askIp, readDefaultRoutes } from '#probe/host/iproute.ts'
 import { readNeighbours } from '#probe/host/neighbours.ts'
 import { singlePing } from '#probe/net/single-ping.ts'
 import type { Probes } from '#probe/probes.ts'
-import type { Expected, LocalFacts, Target, WayBack } from '../facts.ts'
+import type { Expected, LocalFacts, ReturnPath, Target } from '../facts.ts'
 import { hasAddress, isInNetwork } from '../interfaces/director-links.ts'
 import { listBehindNat, listReachable } from './behind-nat.ts'
 
@@ -33,7 +33,7 @@ export async function gatherGateways(
       return { routes }
     const router = route?.gateway
     const request: NatFamily = { ...expected, targets: served, gateways, family, interfaces, router }
-    return { routes, back: await findWayBack(request, probes, deadline) }
+    return { routes, back: await findReturnPath(request, probes, deadline) }
   }
   const [four, six] = await Promise.all([gather(4), gather(6)])
   return {
@@ -50,7 +50,7 @@ interface NatFamily extends Expected {
   readonly router: string | undefined
 }
 
-async function findWayBack(request: NatFamily, probes: Probes, deadline: Deadline): Promise<WayBack> {
+async function findReturnPath(request: NatFamily, probes: Probes, deadline: Deadline): Promise<ReturnPath> {
   const { targets, gateways, family, interfaces, router, directors = [] } = request
   const route = gateways.length === 0 ? undefined : await findOtherRoute(request, probes, deadline)
   if (route !== undefined) return { route }

@@ -8,8 +8,8 @@ import { thisHost } from '#core/phrase.ts'
 import { isInSubnet } from '#core/subnet.ts'
 import type { Finding } from '#findings.ts'
 import type { DefaultRoute } from '#parsers/host/route.ts'
-import { interfacesOf, type LocalFacts, type Target, type WayBack } from '../facts.ts'
-import type { Way } from '../path/facts.ts'
+import { interfacesOf, type LocalFacts, type ReturnPath, type Target } from '../facts.ts'
+import type { ClientPath } from '../path/facts.ts'
 import { reportUnreadableSetting } from '../settings/rules.ts'
 import { aboutTargets } from '../words.ts'
 import { listBehindNat, listReachable } from './behind-nat.ts'
@@ -32,7 +32,7 @@ interface Subject {
   readonly served: readonly Target[]
   /** The addresses of the directors that can be its gateway. */
   readonly expected: readonly string[]
-  readonly ways: readonly Way[]
+  readonly ways: readonly ClientPath[]
 }
 
 /** Behind NAT, answers must return through the director: clients drop those from any other address. */
@@ -48,8 +48,10 @@ export function judgeGateways(
       return { findings: [reportUnreadableSetting(`the IPv${family} default route is unknown`, routes)] }
     const served = listBehindNat(targets, family)
     const expected = listReachable(gateways, served, family, interfacesOf(facts))
-    const ways = (facts.path?.ways ?? []).filter(way => way.isBehindNat && familyOf(way.served) === family)
-    return judgeFamily({ family, served, expected, ways }, routes.value[0], facts.waysBack?.[family])
+    const paths = (facts.path?.ways ?? []).filter(
+      path => path.isBehindNat && familyOf(path.served) === family,
+    )
+    return judgeFamily({ family, served, expected, ways: paths }, routes.value[0], facts.waysBack?.[family])
   })
   return {
     findings: [...verdicts.flatMap(({ findings = [] }) => findings), ...judgePinned(gateways, facts)],
@@ -64,10 +66,10 @@ export function judgeGateways(
 function judgeFamily(
   subject: Subject,
   route: DefaultRoute | undefined,
-  back: WayBack = {},
+  back: ReturnPath = {},
 ): Partial<GatewayVerdict> {
   const { family, served, expected, ways } = subject
-  const accept = (words: string, doubted: readonly Way[]): Partial<GatewayVerdict> => ({
+  const accept = (words: string, doubted: readonly ClientPath[]): Partial<GatewayVerdict> => ({
     words: [words],
     usesVip: true,
     findings: judgeDetours(doubted, expected),
@@ -78,7 +80,7 @@ function judgeFamily(
     ({ waitsFor, isNear }) =>
       !isNear && waitsFor !== undefined && served.some(({ service }) => service?.port === waitsFor),
   )
-  const certain = ways.filter(way => waiting.includes(way) || (!way.isKnown && way.special !== undefined))
+  const certain = ways.filter(path => waiting.includes(path) || (!path.isKnown && path.special !== undefined))
   if (back.route !== undefined) {
     const { destination, gateway, table } = back.route
     const place = table === 'main' ? '' : ` in table ${table}`
@@ -130,8 +132,8 @@ function judgePinned(gateways: readonly string[], { path }: LocalFacts): Finding
 }
 
 /** Some route leads to the director, but another one takes some clients past it. */
-function judgeDetours(ways: readonly Way[], expected: readonly string[]): Finding[] {
-  const found = ways.flatMap(({ client, isKnown, served, answer, special }) => {
+function judgeDetours(paths: readonly ClientPath[], expected: readonly string[]): Finding[] {
+  const found = paths.flatMap(({ client, isKnown, served, answer, special }) => {
     if (!answer.ok) return []
     const { gateway, device = 'nowhere' } = answer.value
     if (gateway !== undefined && expected.includes(gateway)) return []

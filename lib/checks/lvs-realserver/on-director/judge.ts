@@ -114,7 +114,7 @@ function judgeServices(
   )
   // check_lvs_director reports IPv6, connection tracking and slow links.
   const others = { ipv6: undefined, conntrack: undefined, slow: undefined }
-  const way = judgePath(path && { ...path, ...others, ways: listProvenWays(path) }, targets)
+  const way = judgePath(path && { ...path, ...others, ways: listProvenPaths(path) }, targets)
   const serving = [...way.serving, ...judgeBacklog(path?.rises)]
   const found = [
     ...way.arriving,
@@ -155,9 +155,9 @@ function addLoggedError(finding: Finding, { programs = [] }: LocalFacts): Findin
 }
 
 /** Clients of other networks may arrive on any interface of a director. Only its counter shows that rp_filter drops them. */
-function listProvenWays({ ways, rises }: PathFacts): PathFacts['ways'] {
+function listProvenPaths({ ways, rises }: PathFacts): PathFacts['ways'] {
   if ((rises?.IPReversePathFilter ?? 0) > 0) return ways
-  return ways.map(way => (way.isNear ? way : { ...way, rpFilter: undefined }))
+  return ways.map(path => (path.isNear ? path : { ...path, rpFilter: undefined }))
 }
 
 /** No health check sends the clients of a director to another server. */

@@ -6,7 +6,7 @@ import type { SlowLink } from '#shared/kernel/facts.ts'
 
 /** The way of packets through this host, between the directors and the clients. Plain JSON. */
 export interface PathFacts {
-  readonly ways: readonly Way[]
+  readonly ways: readonly ClientPath[]
   /** Interfaces to the directors by which answers to other networks do not leave. */
   readonly beyond: readonly Beyond[]
   /** The connection tracking table, if it is more than half full. */
@@ -50,7 +50,7 @@ export interface OpenFiles {
 }
 
 /** How packets of one client arrive here, and how the answers leave. */
-export interface Way {
+export interface ClientPath {
   readonly client: string
   /** The client is known from its connections. Otherwise it stands for others on the same way. */
   readonly isKnown: boolean

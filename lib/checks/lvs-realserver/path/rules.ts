@@ -4,7 +4,7 @@ import { declareValues } from '#core/values.ts'
 import { conntrackLimits } from '#shared/kernel/facts.ts'
 import { kernelRules } from '#shared/kernel/rules.ts'
 
-interface WayValues {
+interface PathValues {
   readonly cause?: string
   readonly address?: string
   readonly client?: string
@@ -21,7 +21,7 @@ export const pathRules = {
   'rp-filter': {
     state: 'CRITICAL',
     basis: 'inferred',
-    values: declareValues<WayValues>(),
+    values: declareValues<PathValues>(),
     cases: { 'for a few clients': 'WARNING', 'if clients connect': 'WARNING' },
     clients: 'some fail',
     breaks: ['delivery'],
@@ -43,7 +43,7 @@ export const pathRules = {
   'no-route-back': {
     state: 'CRITICAL',
     basis: 'inferred',
-    values: declareValues<WayValues>(),
+    values: declareValues<PathValues>(),
     cases: { 'for a few clients': 'WARNING', 'behind this host': 'WARNING' },
     clients: 'some fail',
     breaks: ['host'],

@@ -15,7 +15,7 @@ import { hintToRead } from '#shared/packet-filter/facts.ts'
 import { isArpQuiet } from '../arp/exposure.ts'
 import type { LocalFacts } from '../facts.ts'
 import { isTunnel } from '../interfaces/director-links.ts'
-import type { Way } from '../path/facts.ts'
+import type { ClientPath } from '../path/facts.ts'
 import type { Listening } from '../service/listening.ts'
 import { aboutTargets, addAgain, impactOf, nameVips } from '../words.ts'
 import { report } from './rules.ts'
@@ -173,7 +173,7 @@ export function moveToLoopback(vip: string, prefix: number, name: string): strin
 }
 
 /** On lo, an address with a shorter prefix makes its whole network local. */
-export function judgeNetmasks(vips: readonly Vip[], ways: readonly Way[] = []): Finding[] {
+export function judgeNetmasks(vips: readonly Vip[], paths: readonly ClientPath[] = []): Finding[] {
   return vips.filter(belongsHere).flatMap(({ address: vip, holdings }) => {
     const full = fullLength(vip)
     // `ifconfig lo:1 VIP/32` sets the prefix length 0, for which the kernel adds no IPv4 route.
@@ -181,7 +181,7 @@ export function judgeNetmasks(vips: readonly Vip[], ways: readonly Way[] = []): 
     const wide = holdings.filter(each => isLoopback(each.interface) && isWide(each.address.prefix))
     return wide.map(({ interface: { name }, address: { prefix } }) => {
       const network = networkOf(vip, prefix) ?? `${vip}/${prefix}`
-      const lost = ways.find(
+      const lost = paths.find(
         ({ client, answer }) => answer.ok && answer.value.type === 'local' && isInSubnet(client, vip, prefix),
       )
       const shown = lost === undefined ? '' : ` such as ${lost.client}`

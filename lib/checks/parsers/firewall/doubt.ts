@@ -11,7 +11,7 @@ import {
   type Ruleset,
 } from './ruleset.ts'
 import { contains, spanOf } from './span.ts'
-import { type Assumptions, meetsRules, Walk, type Way, type walkLimits } from './walk.ts'
+import { type Assumptions, meetsRules, type PacketPath, Walk, type walkLimits } from './walk.ts'
 
 /** The rule, or the policy of a chain, at which the check cannot tell whether a packet passes. */
 export interface Doubt {
@@ -33,14 +33,14 @@ export function findDoubt(ruleset: Ruleset, hooks: readonly Hook[], packet: Pack
   const doubtful = ordinary.ends.findLast(({ way }) => way.doubt !== undefined)
   if (listPassing(ordinary).length > 0) return doubtful && blame(doubtful.way, doubtful.stop)
   const last = ordinary.ends.at(-1)?.stop
-  const ways = listClients(ruleset, packet).flatMap(each =>
+  const paths = listClients(ruleset, packet).flatMap(each =>
     listPassing(new Walk(ruleset, hooks, each, ofAnyClient)),
   )
-  if (ways.some(({ doubt }) => doubt === undefined)) return undefined
-  return ways[0] === undefined ? last : blame(ways[0], last)
+  if (paths.some(({ doubt }) => doubt === undefined)) return undefined
+  return paths[0] === undefined ? last : blame(paths[0], last)
 }
 
-function blame({ doubt, marker, packet }: Way, stop: Doubt | undefined): Doubt | undefined {
+function blame({ doubt, marker, packet }: PacketPath, stop: Doubt | undefined): Doubt | undefined {
   // The check does not know whether the packet enters the chain. Its rule says more than that.
   if (doubt?.rule.text === '') return stop
   const asksForMark = doubt?.rule.conditions.some(({ on }) => on === 'mark')
@@ -71,11 +71,11 @@ export function isDropped(ruleset: Ruleset, hooks: readonly Hook[], packet: Pack
 /** Whether a rule may exempt the packet from connection tracking. */
 export function mayBeUntracked(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet): boolean {
   return new Walk(ruleset, hooks, packet, ofStranger).passed.some(
-    way => way.packet.states?.[0] === 'untracked',
+    path => path.packet.states?.[0] === 'untracked',
   )
 }
 
-function listPassing({ passed, ends }: Walk): Way[] {
+function listPassing({ passed, ends }: Walk): PacketPath[] {
   return [...passed, ...ends.flatMap(({ way, stop }) => (stop.how === 'dropped' ? [] : way))]
 }
 

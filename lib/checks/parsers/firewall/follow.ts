@@ -43,8 +43,8 @@ export function followMark(
   packet: Packet,
 ): (FilterPosition & { readonly mark: number }) | undefined {
   const { passed, hasGivenUp } = new Walk(ruleset, hooks, packet)
-  const [way] = passed
-  const mark = way?.packet.mark
+  const [path] = passed
+  const mark = path?.packet.mark
   const isCertain = mark !== undefined && !hasGivenUp && passed.every(each => each.packet.mark === mark)
-  return isCertain && way?.marker !== undefined ? { ...way.marker, mark } : undefined
+  return isCertain && path?.marker !== undefined ? { ...path.marker, mark } : undefined
 }

@@ -25,7 +25,7 @@ export interface FilterPosition {
 }
 
 /** One way that a packet may take. It forks at each rule that may match or not. */
-export interface Way {
+export interface PacketPath {
   readonly packet: Traced
   /** The rule that has changed the mark last. */
   readonly marker?: FilterPosition
@@ -41,8 +41,8 @@ export interface Assumptions {
 
 /** The ways that leave a chain, and those that are still in it. */
 interface Course {
-  readonly accepted: Way[]
-  readonly returned: Way[]
+  readonly accepted: PacketPath[]
+  readonly returned: PacketPath[]
 }
 
 /** Connection tracking sees a packet at this priority. */
@@ -60,99 +60,106 @@ export class Walk {
   #met = 0
   #isBeforeTracking = false
   /** The ways that end, in the order of their rules. */
-  readonly ends: { readonly way: Way; stop: Stop }[] = []
+  readonly ends: { readonly way: PacketPath; stop: Stop }[] = []
   /** The chain in which the walk has given up. */
   lost?: { readonly chain: Chain; readonly exceeded: keyof typeof walkLimits }
   /** The ways that pass all hooks. */
-  readonly passed: readonly Way[]
+  readonly passed: readonly PacketPath[]
 
   constructor(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet, assumptions?: Assumptions) {
     this.#ruleset = ruleset
     this.#assumptions = assumptions
-    let ways: readonly Way[] = [{ packet: trace(packet, hooks) }]
+    let paths: readonly PacketPath[] = [{ packet: trace(packet, hooks) }]
     for (const hook of hooks)
-      for (const chain of listBases(ruleset, hook, packet.family)) ways = this.#enter(chain, ways)
-    this.passed = ways
+      for (const chain of listBases(ruleset, hook, packet.family)) paths = this.#enter(chain, paths)
+    this.passed = paths
   }
 
   get hasGivenUp(): boolean {
     return this.lost !== undefined
   }
 
-  #enter(chain: Chain, ways: readonly Way[]): readonly Way[] {
+  #enter(chain: Chain, paths: readonly PacketPath[]): readonly PacketPath[] {
     const { hook, priority = 0, isNat, drops } = chain.base ?? {}
     this.#isBeforeTracking = priority < trackingPriority && (hook === 'prerouting' || hook === 'output')
-    const meeting = isNat ? ways.filter(({ packet }) => meetsNat(packet)) : ways
-    if (meeting.length === 0) return ways
-    const accepted = isNat ? ways.filter(way => !meeting.includes(way)) : []
+    const meeting = isNat ? paths.filter(({ packet }) => meetsNat(packet)) : paths
+    if (meeting.length === 0) return paths
+    const accepted = isNat ? paths.filter(path => !meeting.includes(path)) : []
     const returned = this.#run(chain, meeting, accepted, 0)
     if (!drops) return merge(accepted.concat(returned))
-    for (const way of returned) this.ends.push({ way, stop: { how: 'dropped', chain, isMissing: true } })
+    for (const path of returned)
+      this.ends.push({ way: path, stop: { how: 'dropped', chain, isMissing: true } })
     return merge(accepted)
   }
 
   /** Returns the ways that come back to the chain that led here. */
-  #run(chain: Chain, entering: readonly Way[], accepted: Way[], depth: number): readonly Way[] {
+  #run(
+    chain: Chain,
+    entering: readonly PacketPath[],
+    accepted: PacketPath[],
+    depth: number,
+  ): readonly PacketPath[] {
     const course: Course = { accepted, returned: [] }
-    let ways = entering
-    const { to, port } = ways[0]?.packet ?? {}
+    let paths = entering
+    const { to, port } = paths[0]?.packet ?? {}
     const index = indexes.getOrInsertComputed(chain, () => new ChainIndex(chain))
     for (const entry of index.select(to, port)) {
-      this.#met += ways.length
+      this.#met += paths.length
       if (this.#met > walkLimits.rules) this.lost ??= { chain, exceeded: 'rules' }
       if (depth > walkLimits.depth) this.lost ??= { chain, exceeded: 'depth' }
-      if (ways.length > walkLimits.ways) this.lost ??= { chain, exceeded: 'ways' }
-      if (this.hasGivenUp || ways.length === 0) break
-      const [only] = ways
-      if (ways.length === 1 && only !== undefined)
-        ways = this.#meet(entry, chain, only, course, depth) ?? ways
-      else ways = merge(ways.flatMap(way => this.#meet(entry, chain, way, course, depth) ?? way))
+      if (paths.length > walkLimits.ways) this.lost ??= { chain, exceeded: 'ways' }
+      if (this.hasGivenUp || paths.length === 0) break
+      const [only] = paths
+      if (paths.length === 1 && only !== undefined)
+        paths = this.#meet(entry, chain, only, course, depth) ?? paths
+      else paths = merge(paths.flatMap(path => this.#meet(entry, chain, path, course, depth) ?? path))
     }
-    return merge(course.returned.concat(ways))
+    return merge(course.returned.concat(paths))
   }
 
   /** Returns the ways to the next rule; undefined if the rule has no effect. */
   #meet(
     entry: IndexedRule,
     chain: Chain,
-    way: Way,
+    path: PacketPath,
     course: Course,
     depth: number,
-  ): readonly Way[] | undefined {
+  ): readonly PacketPath[] | undefined {
     const { rule } = entry
     if (rule.actions.length === 0) return undefined
-    const isUntracked = way.packet.states?.[0] === 'untracked'
-    const seen = this.#isBeforeTracking && !isUntracked ? { ...way.packet, states: ['invalid'] } : way.packet
+    const isUntracked = path.packet.states?.[0] === 'untracked'
+    const seen =
+      this.#isBeforeTracking && !isUntracked ? { ...path.packet, states: ['invalid'] } : path.packet
     const match = matchAll(rule.conditions, seen, this.#assumptions?.assume)
     if (match === 'no') return undefined
     const isUnknown =
       match === 'maybe' && rule.conditions.some(each => this.#assumptions?.isUnknown(each, seen))
-    const forked = isUnknown ? { ...way, doubt: { chain, rule } } : way
+    const forked = isUnknown ? { ...path, doubt: { chain, rule } } : path
     const countGone = () => this.ends.length + course.accepted.length + course.returned.length
     const gone = countGone()
-    let ways: readonly Way[] = [forked]
+    let paths: readonly PacketPath[] = [forked]
     for (const action of rule.actions)
-      ways = ways.flatMap(each => this.#act(action, entry, chain, each, course, depth))
-    if (gone === countGone() && ways.every(({ packet }) => packet === way.packet)) return undefined
-    return match === 'yes' ? ways : merge([forked, ...ways])
+      paths = paths.flatMap(each => this.#act(action, entry, chain, each, course, depth))
+    if (gone === countGone() && paths.every(({ packet }) => packet === path.packet)) return undefined
+    return match === 'yes' ? paths : merge([forked, ...paths])
   }
 
   #act(
     action: Action,
     entry: IndexedRule,
     chain: Chain,
-    way: Way,
+    path: PacketPath,
     course: Course,
     depth: number,
-  ): readonly Way[] {
+  ): readonly PacketPath[] {
     const { rule } = entry
-    const { packet } = way
-    const end = (how: Stop['how'], ending: Way, to?: string) =>
+    const { packet } = path
+    const end = (how: Stop['how'], ending: PacketPath, to?: string) =>
       this.ends.push({ way: ending, stop: makeStop(entry, chain, packet, how, to) })
     const next = 'chain' in action ? findChain(this.#ruleset, chain.table, action.chain) : undefined
     if (next !== undefined) {
       const known = this.ends.length
-      const back = this.#run(next, [way], course.accepted, depth + 1)
+      const back = this.#run(next, [path], course.accepted, depth + 1)
       // A chain that drops everything is a tool: the rule that leads to it decides.
       for (const each of this.ends.slice(known))
         if (each.stop.rule?.conditions.length === 0 && !each.stop.isMissing)
@@ -163,28 +170,28 @@ export class Walk {
     }
     switch (action.do) {
       case 'notrack':
-        return [this.#isBeforeTracking ? { ...way, packet: { ...packet, states: ['untracked'] } } : way]
+        return [this.#isBeforeTracking ? { ...path, packet: { ...packet, states: ['untracked'] } } : path]
       case 'mark':
         return [
-          { ...way, packet: { ...packet, mark: applyMark(action, packet.mark) }, marker: { chain, rule } },
+          { ...path, packet: { ...packet, mark: applyMark(action, packet.mark) }, marker: { chain, rule } },
         ]
       case 'restore mark':
-        return [{ ...way, packet: { ...packet, mark: undefined }, marker: { chain, rule } }]
+        return [{ ...path, packet: { ...packet, mark: undefined }, marker: { chain, rule } }]
       case 'accept':
-        course.accepted.push(way)
+        course.accepted.push(path)
         break
       case 'return':
-        course.returned.push(way)
+        course.returned.push(path)
         break
       case 'drop':
-        end('dropped', way)
+        end('dropped', path)
         break
       case 'redirect':
-        end('redirected', way, action.to)
+        end('redirected', path, action.to)
         break
       case 'source':
-        if (packet.mayBeMasked) course.accepted.push(way)
-        else end('masked', way)
+        if (packet.mayBeMasked) course.accepted.push(path)
+        else end('masked', path)
         break
       default: {
         // A program, or a target that the check does not know, may do anything.
@@ -211,12 +218,12 @@ function makeStop(
 }
 
 /** Ways with equal packets become one. One without a doubt comes first. */
-function merge(ways: readonly Way[]): readonly Way[] {
-  if (ways.length < 2) return ways
-  const merged = new Map<string, Way>()
-  for (const way of ways) {
-    const key = `${way.packet.mark} ${way.packet.states?.[0]}`
-    if (!merged.has(key) || way.doubt === undefined) merged.set(key, way)
+function merge(paths: readonly PacketPath[]): readonly PacketPath[] {
+  if (paths.length < 2) return paths
+  const merged = new Map<string, PacketPath>()
+  for (const path of paths) {
+    const key = `${path.packet.mark} ${path.packet.states?.[0]}`
+    if (!merged.has(key) || path.doubt === undefined) merged.set(key, path)
   }
   return [...merged.values()]
 }

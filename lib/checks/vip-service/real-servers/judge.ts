@@ -17,10 +17,10 @@ import type { ServiceOptions } from '../options.ts'
 import { report } from '../rules.ts'
 import { judgeCertificates } from '../tls/judge/old-certificates.ts'
 import { describeFailures, sumUp, type VirtualService } from '../vip/judge/connections.ts'
-import { adviseWalk, type WayToVip } from '../vip/judge/way.ts'
+import { adviseWalk, type PathToVip } from '../vip/judge/path.ts'
 
 /** The verdict on all connections through the VIP, and on each of them. */
-interface VipVerdict extends WayToVip, VirtualService {
+interface VipVerdict extends PathToVip, VirtualService {
   readonly finding: Finding
   readonly verdicts: readonly AttemptVerdict[]
 }

@@ -12,7 +12,7 @@ import { listServers } from './real-servers.ts'
 import { locateRecords } from './record.ts'
 import type { Session, Step } from './session.ts'
 import { askWithoutSite, type SiteFile } from './site.ts'
-import { findCommonJump, findWay, writeSshSection } from './ssh-settings.ts'
+import { findCommonJump, findSshRoute, writeSshSection } from './ssh-settings.ts'
 
 /** All real servers begin without an agent. So the monitoring is right, however far the setup gets. */
 export async function planSite(
@@ -98,7 +98,7 @@ async function addTarget(
   director: Draft['directors'][number],
   login: Login | undefined,
 ): Promise<Draft['directors'][number]> {
-  const target: string | undefined = login && (await findWay(login, session.readSshConfig)).target
+  const target: string | undefined = login && (await findSshRoute(login, session.readSshConfig)).target
   return target === undefined || target.toLowerCase() === login?.host.toLowerCase()
     ? director
     : { ...director, address: target }

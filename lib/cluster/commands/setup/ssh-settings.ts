@@ -10,7 +10,10 @@ export type ConfigReader = (host: string) => Promise<SshConfig>
 const usualPort: number = 22
 
 /** Where ssh connects for a login. */
-export async function findWay(login: Login, read: ConfigReader): Promise<{ target: string; port: number }> {
+export async function findSshRoute(
+  login: Login,
+  read: ConfigReader,
+): Promise<{ target: string; port: number }> {
   const config: SshConfig = await read(login.host)
   return {
     target: config.get('hostname') ?? login.host,
@@ -33,7 +36,7 @@ export async function findCommonJump(
 async function formatJump(word: string, read: ConfigReader): Promise<string> {
   const typed: TypedHost | undefined = parseTypedHost(word)
   if (typed === undefined) return word
-  const { target, port } = await findWay(typed, read)
+  const { target, port } = await findSshRoute(typed, read)
   const user: string | undefined = typed.user ?? (await read(typed.host)).get('user')
   return `${user === undefined ? '' : `${user}@`}${formatEndpoint(target, port === usualPort ? undefined : port)}`
 }
@@ -48,7 +51,7 @@ export async function writeSshSection(
   read: ConfigReader,
 ): Promise<Record<string, unknown> | undefined> {
   const ports = await Promise.all(
-    [...logins].map(async ([name, login]) => [name, (await findWay(login, read)).port] as const),
+    [...logins].map(async ([name, login]) => [name, (await findSshRoute(login, read)).port] as const),
   )
   const unusual = ports.filter(([, port]) => port !== usualPort)
   const isCommon: boolean = new Set(ports.map(([, port]) => port)).size === 1

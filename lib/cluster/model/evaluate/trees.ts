@@ -132,6 +132,6 @@ export function listAskedPools(websites: readonly Website[], request: PageReques
   const named: Website[] = websites.filter(({ names }) => names.some(name => matchesName(name, host)))
   const reached: Website[] =
     named.length > 0 ? named : websites.filter(each => each.names.length === 0 || each.isDefault)
-  const isOnWay = ({ path = '' }: Route): boolean => request.path.startsWith(path)
-  return listPoolNames(reached.map(({ routes }) => ({ routes: routes.filter(isOnWay) })))
+  const isOnPath = ({ path = '' }: Route): boolean => request.path.startsWith(path)
+  return listPoolNames(reached.map(({ routes }) => ({ routes: routes.filter(isOnPath) })))
 }

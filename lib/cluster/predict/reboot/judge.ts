@@ -169,9 +169,9 @@ function makeHarmFinder(all: readonly BootFact[], rebooted: Rebooted, startsKeep
       return startsKeepalived ? 'it becomes a second MASTER' : undefined
     if (name.endsWith('.arp_ignore'))
       return hasVip ? 'this host takes the VIP from the director by ARP' : undefined
-    const isOnWay: boolean =
+    const isOnPath: boolean =
       (kind === 'interface' && tunnels.has(name)) || (name.endsWith('.rp_filter') && !isDirector)
-    if (kind === 'vip' || kind === 'gateway' || isOnWay)
+    if (kind === 'vip' || kind === 'gateway' || isOnPath)
       return getsClients ? `the clients that ${senders} there get no answer` : undefined
     const isProgram: boolean = (kind === 'service' && !isRealServer) || name.endsWith('.ip_nonlocal_bind')
     const isUnnoticed: boolean =

@@ -81,7 +81,7 @@ export function findPending(
     const isThere = compared.plan.edits.length === 0
     const what = isThere ? `the new file is on ${host}, but keepalived has` : `keepalived on ${host} has`
     const because = `${what} ${description.refusedFor ? 'refused' : 'not loaded'} ${isThere ? 'it' : 'its edited file'}. The loaded one is unknown`
-    return obscure(because, listWaysToLoaded(request, cluster), next)
+    return obscure(because, listStepsToLoad(request, cluster), next)
   }
   const { edited } = description ?? {}
   const isWaiting =
@@ -90,7 +90,7 @@ export function findPending(
   return { ...request, source, ...compared, waiting: isWaiting ? edited : undefined }
 }
 
-function listWaysToLoaded({ host, file = 'NEW.conf' }: Request, { directors }: Cluster): Action[] {
+function listStepsToLoad({ host, file = 'NEW.conf' }: Request, { directors }: Cluster): Action[] {
   const files = directors.map(({ name }) => `${name}=${name}.conf`).join(' ')
   return [
     fix(

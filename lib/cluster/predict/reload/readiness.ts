@@ -63,7 +63,7 @@ export function findReadiness(
     server,
     evidence,
   )
-  const way = server.method === 'NAT' ? judgeWayBack(server, results, found, working) : undefined
+  const way = server.method === 'NAT' ? judgeReturnPath(server, results, found, working) : undefined
   const absent: SentProblem[] = judgeAbsence(server, evidence).filter(
     ({ rule }) => !found.some(each => each.rule === rule || each.rule === 'drained'),
   )
@@ -169,7 +169,7 @@ function judgeAbsence(server: NewServer, evidence: Evidence): SentProblem[] {
 }
 
 /** A server cannot see SNAT on the directors. But its answers return if those of a server with the same gateway do. */
-function judgeWayBack(
+function judgeReturnPath(
   { address, gateways }: NewServer,
   results: readonly CheckResult[],
   problems: readonly SentProblem[],

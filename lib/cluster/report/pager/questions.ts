@@ -6,7 +6,7 @@ import { isDoubt } from '#model/group/harms.ts'
 import { hostsOf, isOfWebsite, type Problem, problemsOf } from '#model/problem.ts'
 import { listAsked } from '#model/services.ts'
 import { findClaim } from '#model/weigh/claim.ts'
-import { findEnd, followClients, type Way } from '#predict/way/follow.ts'
+import { findEnd, followClients, type ServicePath } from '#predict/path/follow.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import { findWorst, joinLevels, type Levels, toLevels } from '#wire/levels.ts'
 import type { Summary } from '../summary.ts'
@@ -141,17 +141,19 @@ function reportUndescribed(fault: Fault | undefined, explain: Summary['explain']
 }
 
 /** The clients of one service pass each hop, or those of one VIP if no service is known. */
-function hasWitness(ways: readonly Way[], { isOneHost, directors, services }: Cluster): boolean {
+function hasWitness(paths: readonly ServicePath[], { isOneHost, directors, services }: Cluster): boolean {
   if (listAsked({ services }).length > 0) return true
   if (isOneHost) return false
-  if (ways.length === 0) return directors.some(({ isActive }) => isActive)
-  return ways.some(way => (way.service !== undefined || services.length === 0) && findEnd(way) === undefined)
+  if (paths.length === 0) return directors.some(({ isActive }) => isActive)
+  return paths.some(
+    path => (path.service !== undefined || services.length === 0) && findEnd(path) === undefined,
+  )
 }
 
 /** The services and VIPs with a hop that lacks evidence. Nobody is paged for them, but no good news covers them. */
 export function listUnproven(cluster: Cluster): Target[] {
   const { ways } = followClients(cluster)
-  return ways.flatMap(way => (findEnd(way) === undefined ? [] : (way.service ?? way.vip ?? [])))
+  return ways.flatMap(path => (findEnd(path) === undefined ? [] : (path.service ?? path.vip ?? [])))
 }
 
 export function describeMove(who: string): string {

@@ -56,13 +56,13 @@ export function listSteps(fault: Fault, cluster: Cluster, cutOff: CutOff | undef
     const places: NextStep[] = listPlacesToInspect(alike, cluster, ofNat.length > 0 ? 'then' : 'look next')
     return [...ofNat, ...places, ...adviseOnProxy(cause)]
   }
-  const ofWayBack = cause.rule === 'clients-unanswered' && !isOneHost ? adviseOnNat(cause, cluster) : []
+  const ofReturnPath = cause.rule === 'clients-unanswered' && !isOneHost ? adviseOnNat(cause, cluster) : []
   // Its own step for the real server would lack the port.
-  if (ofWayBack.length > 0) {
+  if (ofReturnPath.length > 0) {
     const own = { ...cause, actions: cause.actions.filter(({ isElsewhere }) => !isElsewhere) }
     const ofDirector =
       own.actions.length === 0 ? [] : listOwnSteps({ ...fault, cause: own, alike: [own] }, cluster)
-    return [...ofWayBack, ...ofDirector]
+    return [...ofReturnPath, ...ofDirector]
   }
   const ofSource = cause.rule === 'wrong-source' ? adviseOnSource(cause, cluster) : undefined
   if (ofSource !== undefined) return [ofSource]

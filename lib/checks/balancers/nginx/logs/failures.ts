@@ -2,7 +2,7 @@
 import { isForAcme } from '../../proxy/proxy.ts'
 import type { RequestFailure } from '../../traffic/traffic.ts'
 import type { AccessLine } from './format.ts'
-import type { Way } from './ways.ts'
+import type { RequestPath } from './request-paths.ts'
 
 export type Ending =
   | RequestFailure['kind']
@@ -42,7 +42,7 @@ export function isServerError({ status }: AccessLine): boolean {
 /** Returns the search for the reason of a 5xx. @param errors the oldest first */
 export function prepareEndings(
   errors: readonly ErrorLine[],
-): (line: AccessLine, ways: readonly Way[]) => Ending {
+): (line: AccessLine, paths: readonly RequestPath[]) => Ending {
   const logged = new Map<string, Ending>()
   for (const { time, text } of errors) {
     const [status, ending] = causes.find(([, , words]) => words.test(text)) ?? []
@@ -51,7 +51,7 @@ export function prepareEndings(
   // The end of a flooded error log reaches back less far than that of the access log.
   const earliest: number = errors.length > 500 ? (errors[0]?.time ?? 0) : 0
   const latest: number = errors.at(-1)?.time ?? 0
-  return ({ time, status, upstream, path = '' }, ways) => {
+  return ({ time, status, upstream, path = '' }, paths) => {
     const isAfterReading: boolean = time > latest && time < latest + readingMs
     const second: number = Math.floor((isAfterReading ? latest : Math.max(time, earliest)) / 1000)
     const cause: Ending | undefined =
@@ -60,9 +60,9 @@ export function prepareEndings(
     // Its server only runs while a certificate is renewed.
     if (isForAcme(path, '')) return 'deliberate'
     if (!upstream) {
-      if (ways.some(({ place }) => place.returns === status || (isOwn && place.mayReturn.includes(status))))
+      if (paths.some(({ place }) => place.returns === status || (isOwn && place.mayReturn.includes(status))))
         return 'deliberate'
-      const limited = status === 503 ? ways.find(({ place }) => place.limit)?.place : undefined
+      const limited = status === 503 ? paths.find(({ place }) => place.limit)?.place : undefined
       if (limited !== undefined && (isOwn || cause === 'limited' || limited.limitsQuietly))
         return limited.limit === 'all' ? 'proxy' : 'limited'
     }

@@ -11,14 +11,14 @@ import { type EarlierVisits, isHarmed, loadVisits } from '../../traffic/visitors
 import { type EndsRequest, type LogEnd, readLogEnds, type UsableLog } from './ends.ts'
 import { type Ending, type ErrorLine, isServerError, prepareBreaks, prepareEndings } from './failures.ts'
 import type { AccessLine } from './format.ts'
+import { type PoolNames, preparePaths, type RequestPath } from './request-paths.ts'
 import type { AccessLog } from './sites.ts'
-import { type PoolNames, prepareWays, type Way } from './ways.ts'
 
 export interface LogRequest extends EndsRequest, Pick<ReadLog, 'name' | 'config' | 'isOfRealServer'> {
   readonly poolNames: PoolNames
   readErrors(): Promise<readonly ErrorLine[]>
   /** The subjects for which a request counts. It may only use the status, the port and the upstream of the line. */
-  listKeys(ways: readonly Way[], line: AccessLine, log: UsableLog): readonly string[]
+  listKeys(paths: readonly RequestPath[], line: AccessLine, log: UsableLog): readonly string[]
   /** The subjects that the log shows if it shows this one, although they may have had no request. */
   listSiblings(key: string): readonly string[]
 }
@@ -30,7 +30,7 @@ const ofCheck: RegExp =
 const maxLimited: number = 2
 
 interface Assigned {
-  readonly ways: readonly Way[]
+  readonly ways: readonly RequestPath[]
   readonly keys: readonly string[]
   readonly hasPool: boolean
 }
@@ -122,12 +122,12 @@ function listEntries(
 ): Entry[] {
   const { log, lines, since: start } = end
   const shown = new Set<string>()
-  const assign = prepareWays(log.sites, poolNames, (ways, line): Assigned => {
+  const assign = preparePaths(log.sites, poolNames, (paths, line): Assigned => {
     // An error page has the log of its own location, which then only gets the failures of an unlogged one.
-    const isLogged: boolean = ways.some(({ place }) => place.logs.some(each => read.has(each)))
-    const keys: readonly string[] = isLogged ? listKeys(ways, line, log) : []
+    const isLogged: boolean = paths.some(({ place }) => place.logs.some(each => read.has(each)))
+    const keys: readonly string[] = isLogged ? listKeys(paths, line, log) : []
     for (const key of keys) shown.add(key)
-    return { ways, keys, hasPool: ways.some(({ pool }) => pool !== undefined) }
+    return { ways: paths, keys, hasPool: paths.some(({ pool }) => pool !== undefined) }
   })
   const entries: Entry[] = []
   for (const line of lines) {

@@ -21,10 +21,10 @@ import { listPoolNames, type Website } from '../../tree.ts'
 import { chooseLogs, type UsableLog } from './ends.ts'
 import type { ErrorLine } from './failures.ts'
 import { explainAmbiguous } from './obstacles.ts'
+import type { PoolNames } from './request-paths.ts'
 import { followLogs, type LogRequest } from './requests.ts'
 import type { NginxConfig, Site } from './sites.ts'
 import { reportUnlogged } from './sources.ts'
-import type { PoolNames } from './ways.ts'
 
 /** A block for port 80 that only redirects has the same name as its website. */
 function keyOfWebsite(website: Pick<Website, 'names' | 'routes'>): string {
@@ -85,10 +85,10 @@ export async function addTraffic(
     noteSource,
     poolNames: listPoolNamesInLog([...config.pools, ...pools], format),
     readErrors: async () => errors,
-    listKeys(ways, { upstream = '' }) {
-      if (!ways.some(({ site }) => own.has(site))) return []
-      const pool: string | undefined = findOnly(ways.map(each => each.pool))
-      const website: string | undefined = findOnly(ways.map(({ site }) => siteKeys.get(site)))
+    listKeys(paths, { upstream = '' }) {
+      if (!paths.some(({ site }) => own.has(site))) return []
+      const pool: string | undefined = findOnly(paths.map(each => each.pool))
+      const website: string | undefined = findOnly(paths.map(({ site }) => siteKeys.get(site)))
       const keys = [keyOfAll, website, servers.has(pool) ? pool : undefined, servers.get(pool)?.get(upstream)]
       return keys.filter(each => each !== undefined)
     },
@@ -134,8 +134,8 @@ export async function readPortsTraffic(
     noteSource,
     poolNames: listPoolNamesInLog(config.pools),
     readErrors,
-    listKeys: (ways, { port }, log) =>
-      ways.some(({ site }) => reached.some(each => each.sites.has(site)))
+    listKeys: (paths, { port }, log) =>
+      paths.some(({ site }) => reached.some(each => each.sites.has(site)))
         ? groups.flatMap(({ keys, records }) => (records.has(nameLines(log, port)) ? `${keys}` : []))
         : [],
     listSiblings: () => [],

@@ -21,7 +21,7 @@ import type { Probes } from '#probe/probes.ts'
 import { type AnswerLoss, enough, enoughWitnessed, type VirtualAnswers } from '../facts.ts'
 import { countAnswers, findIdleStates, withoutQueued } from './count-answers.ts'
 import type { PathRequest } from './request.ts'
-import { listUsed } from './ways.ts'
+import { listUsed } from './server-paths.ts'
 
 /** A client answers a SYN-ACK at once, even at the other end of the world. */
 const patience = 2_500
@@ -177,7 +177,7 @@ function selectUsed(answers: readonly VirtualAnswers[], table: Table): VirtualAn
 }
 
 /** With NAT, answers return through the director. If a service answers nobody, the kernel shows where it sends them. */
-export async function findWayBack(
+export async function findReturnPath(
   answers: readonly VirtualAnswers[],
   findRoute: (address: string) => RouteEntry | undefined,
   probes: Pick<Probes, 'command' | 'thisHost'>,

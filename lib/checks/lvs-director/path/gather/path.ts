@@ -12,13 +12,13 @@ import type { Probes } from '#probe/probes.ts'
 import { findSlowLinks } from '#shared/kernel/gather.ts'
 import type { HeldVip } from '../../facts.ts'
 import type { PathFacts } from '../facts.ts'
-import { findWayBack, gatherAnswers } from './answers.ts'
+import { findReturnPath, gatherAnswers } from './answers.ts'
 import { findFullServices } from './full-services.ts'
 import { findPingLosses, pingServers } from './pings.ts'
 import type { PathRequest } from './request.ts'
 import { findReversePathLoss } from './reverse-path.ts'
+import { findDuplicateAddress, findServerPaths, findSilentLinks, listUsed } from './server-paths.ts'
 import { readPathSettings } from './settings.ts'
-import { findDuplicateAddress, findSilentLinks, findWays, listUsed } from './ways.ts'
 
 /** So many real servers show which interfaces lead to them. */
 const sample = 200
@@ -65,14 +65,14 @@ export async function gatherPath(
   const followLost = async () => {
     const found = await answers
     const counted = found?.ok === true ? found.value : []
-    const ways = await findWays(asked, counted, routes, probes, deadline)
+    const paths = await findServerPaths(asked, counted, routes, probes, deadline)
     const [losses, silentLinks, twin, wayBack] = await Promise.all([
-      findPingLosses(asked, ways, probes, deadline),
-      findSilentLinks(asked, ways, working, probes, deadline),
-      findDuplicateAddress(asked, ways, probes, deadline),
-      findWayBack(counted, findRoute, probes, deadline),
+      findPingLosses(asked, paths, probes, deadline),
+      findSilentLinks(asked, paths, working, probes, deadline),
+      findDuplicateAddress(asked, paths, probes, deadline),
+      findReturnPath(counted, findRoute, probes, deadline),
     ])
-    return { answers: found, ways, losses, silentLinks, twin, wayBack }
+    return { answers: found, ways: paths, losses, silentLinks, twin, wayBack }
   }
   const pinged = asked.skipsCables ? [] : realServers.filter(({ address }) => used.has(address))
   const [lost, unrouted, reversePath, cables, slow, settings, ofKernel, rejections] = await Promise.all([

@@ -4,9 +4,9 @@ import type { RouteEntry } from '#parsers/host/route-table.ts'
 import { readLink } from '#probe/host/link.ts'
 import type { PingReply } from '#probe/net/ping.ts'
 import type { Probes } from '#probe/probes.ts'
-import type { ListedServer, PingedServer, PingLoss, WayFacts } from '../facts.ts'
+import type { ListedServer, PingedServer, PingLoss, ServerPathFacts } from '../facts.ts'
 import type { PathRequest } from './request.ts'
-import { listUsed } from './ways.ts'
+import { listUsed } from './server-paths.ts'
 
 type Asking = Pick<Probes, 'ping' | 'readFile'>
 
@@ -118,7 +118,7 @@ const maxSuspects = 8
  */
 export async function findPingLosses(
   { expected: { realServers = [] }, table, restless = [] }: PathRequest,
-  ways: readonly WayFacts[],
+  paths: readonly ServerPathFacts[],
   probes: Pick<Probes, 'ping'>,
   deadline: Deadline,
 ): Promise<PingLoss[] | undefined> {
@@ -129,7 +129,7 @@ export async function findPingLosses(
     !restless.includes(address) && (used.get(address)?.length ?? 0) >= (uses.get(address) ?? 0)
   const complete = [...used.keys()].filter(isComplete)
   const partial = [...used.keys()].filter(address => !isComplete(address))
-  const reachable = ways.filter(({ neighbour, isUsed }) => !isUsed && neighbour?.mac !== undefined)
+  const reachable = paths.filter(({ neighbour, isUsed }) => !isUsed && neighbour?.mac !== undefined)
   const countAnswers = async (target: string): Promise<PingLoss[]> => {
     const request = { target, packets: unlimited, interval: 0.2, seconds: 3, size: 56 }
     const ping = await probes.ping(request, deadline)

@@ -36,7 +36,7 @@ export function judgeAnswers({ facts }: DirectorView): Finding[] {
     unheard = [],
   } = Object.groupBy(others, each => (hasStopped(each) ? 'stopped' : each.usesNat ? 'oneWay' : 'unheard'))
   return [
-    judgeWayBack(facts),
+    judgeReturnPath(facts),
     reportServers(lost),
     reportVirtualServers(stopped, facts),
     reportOneWay(oneWay),
@@ -240,7 +240,7 @@ function reportVirtualServers(
   })
 }
 
-function judgeWayBack({ path }: LocalFacts): Finding | undefined {
+function judgeReturnPath({ path }: LocalFacts): Finding | undefined {
   if (path?.wayBack === undefined) return undefined
   const { client, server, link, end, via } = path.wayBack
   // The check follows one answer, so it does not know which other services and real servers have this problem.

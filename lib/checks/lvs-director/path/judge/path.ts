@@ -5,9 +5,9 @@ import { judgeAnswers } from './answers.ts'
 import { judgeArrival } from './arrival.ts'
 import { judgePings } from './pings.ts'
 import { judgeRejections } from './rejections.ts'
+import { judgeOffLink, judgeServerPaths } from './server-paths.ts'
 import { judgePathSettings } from './settings.ts'
 import { judgeVmacs } from './vmacs.ts'
-import { judgeOffLink, judgeWays } from './ways.ts'
 
 /** Where a packet of a client stops on this host: first the causes, and then what clients notice. */
 export function judgePath(view: DirectorView): Finding[] {
@@ -16,7 +16,7 @@ export function judgePath(view: DirectorView): Finding[] {
     ...judgeArrival(view),
     ...judgeVmacs(view),
     ...judgePathSettings(view),
-    ...judgeWays(view),
+    ...judgeServerPaths(view),
     ...(view.facts.path?.slow ?? [])
       .flatMap(judgeSlowLink)
       .map(each => ({ ...each, clients: ifServing(view, 'slow') })),

@@ -26,7 +26,7 @@ function reportRejections(rejections: Rejections): Finding {
   )
   const isUpload: boolean = of === 'requests'
   const [harm, senders] = isUpload ? ['uploads to', 'clients'] : ['downloads from', 'the real servers']
-  const text = say`${harm} ${names} hang: large packets exceed the MTU of ${nameWay(rejections)} (${mtu}), but ${senders} do not send smaller ones`
+  const text = say`${harm} ${names} hang: large packets exceed the MTU of ${nameBottleneck(rejections)} (${mtu}), but ${senders} do not send smaller ones`
   const error: string = family === 6 ? 'ICMPv6 "packet too big"' : 'ICMP "fragmentation needed"'
   const mss: number = mtu - headers[family] - (setBy === 'tunnel' ? spare : 0)
   return report('large-packets-rejected', text, {
@@ -42,6 +42,6 @@ function reportRejections(rejections: Rejections): Finding {
   })
 }
 
-function nameWay({ of, address, link, setBy }: Bottleneck): Phrase | string {
+function nameBottleneck({ of, address, link, setBy }: Bottleneck): Phrase | string {
   return setBy === 'link' ? link : say`the ${setBy} to ${of === 'requests' ? hostAt(address) : address}`
 }

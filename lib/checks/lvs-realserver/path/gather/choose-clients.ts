@@ -2,7 +2,7 @@ import type { Client } from '#parsers/host/clients.ts'
 import type { Interface } from '#parsers/host/interface.ts'
 import type { RouteEntry } from '#parsers/host/route-table.ts'
 import { isInNetwork } from '../../interfaces/director-links.ts'
-import type { Way } from '../facts.ts'
+import type { ClientPath } from '../facts.ts'
 
 /** An address of this host that clients use, and the interface on which their packets arrive. */
 export interface Served {
@@ -15,7 +15,7 @@ export interface Served {
 }
 
 /** A client whose way the kernel must show. */
-export type ChosenClient = Omit<Way, 'answer'>
+export type ChosenClient = Omit<ClientPath, 'answer'>
 
 /** The most ways that the check asks for. */
 const limit = 8

@@ -15,9 +15,9 @@ import type { SocketFacts, Target } from '../../facts.ts'
 import { hasAddress } from '../../interfaces/director-links.ts'
 import type { Beyond, Ipv6Facts, PathFacts } from '../facts.ts'
 import type { Served } from './choose-clients.ts'
+import { type BehindNat, gatherClientPaths, type Routing, readRouting } from './client-paths.ts'
 import { type Counters, compareCounters, findLostAnswers, readCounters } from './counters.ts'
 import { findBusyProcesses } from './open-files.ts'
-import { type BehindNat, gatherWays, type Routing, readRouting } from './ways.ts'
 
 interface PathRequest {
   readonly targets: readonly Target[]
@@ -69,21 +69,23 @@ export async function gatherPath(request: PathRequest, probes: Probes, whole: De
   const names = [...links].map(({ name }) => name)
   const addresses = [...served, ...checked, ...behindNat].map(({ address }) => address)
   const routing = await readRouting([...addresses, ...targets.flatMap(({ vip }) => vip ?? [])], probes)
-  const [ways, beyond, conntrack, ipv6, processes, slow, lost, ttl, neighbours, sockets] = await Promise.all([
-    gatherWays([...served, ...checked], behindNat, interfaces, routing, probes, deadline),
-    findBeyond([...served, ...redirected], routing, probes),
-    findCrowdedConntrack(probes),
-    findMissingIpv6(missing, request, [...links], probes),
-    findBusyProcesses(targets, request.suspects, probes, deadline),
-    findSlowLinks(names, probes, deadline),
-    findLostAnswers(names, first, probes, whole),
-    readSysctl(['net', 'ipv4', 'ip_default_ttl'], probes),
-    behindNat.length === 0 ? undefined : readNeighbours(probes, deadline),
-    request.sockets,
-  ])
+  const [paths, beyond, conntrack, ipv6, processes, slow, lost, ttl, neighbours, sockets] = await Promise.all(
+    [
+      gatherClientPaths([...served, ...checked], behindNat, interfaces, routing, probes, deadline),
+      findBeyond([...served, ...redirected], routing, probes),
+      findCrowdedConntrack(probes),
+      findMissingIpv6(missing, request, [...links], probes),
+      findBusyProcesses(targets, request.suspects, probes, deadline),
+      findSlowLinks(names, probes, deadline),
+      findLostAnswers(names, first, probes, whole),
+      readSysctl(['net', 'ipv4', 'ip_default_ttl'], probes),
+      behindNat.length === 0 ? undefined : readNeighbours(probes, deadline),
+      request.sockets,
+    ],
+  )
   const pinned = neighbours?.ok ? neighbours.value.filter(({ state }) => isPermanent(state)) : []
   const facts = {
-    ways,
+    ways: paths,
     beyond,
     conntrack,
     ipv6,
@@ -98,7 +100,7 @@ export async function gatherPath(request: PathRequest, probes: Probes, whole: De
   const isSuspicious =
     hasDropped('TCPReqQFullDrop') ||
     beyond.some(each => mayDrop(each, first)) ||
-    (hasDropped('IPReversePathFilter') && ways.some(({ arrival }) => arrival?.ok === false))
+    (hasDropped('IPReversePathFilter') && paths.some(({ arrival }) => arrival?.ok === false))
   if (!waits && !isSuspicious && conntrack === undefined) return facts
   // The check has often taken this time already.
   if (isSuspicious) await pause(Math.max(0, lookingMs - (deadline.elapsed() - began)), deadline)

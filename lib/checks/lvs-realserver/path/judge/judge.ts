@@ -12,14 +12,14 @@ import type { Target } from '../../facts.ts'
 import { impactOf } from '../../words.ts'
 import { countRefused, type Ipv6Facts, type LostAnswers, type OpenFiles, type PathFacts } from '../facts.ts'
 import { report } from '../rules.ts'
-import { findGateway, judgeWays } from './ways.ts'
+import { findGateway, judgeClientPaths } from './client-paths.ts'
 
 /** Where packets stop on this host, in the order of their way. */
 export function judgePath(
   path: PathFacts = { ways: [], beyond: [] },
   targets: readonly Target[],
 ): Record<'arriving' | 'serving' | 'leaving', readonly Finding[]> {
-  const found = [...judgeWays(path.ways), ...judgeBeyond(path)]
+  const found = [...judgeClientPaths(path.ways), ...judgeBeyond(path)]
   // What has a cause already needs no second statement.
   if (found.length === 0 && path.lost !== undefined) found.push(judgeLost(path.lost))
   const isAnswer = ({ rule }: Finding) => rule === 'no-route-back'
@@ -135,7 +135,7 @@ function judgeBeyond({ beyond, rises, ways }: PathFacts): Finding[] {
   if (rises === undefined) return []
   return beyond.flatMap(({ family, link, leaves, rpFilter }) => {
     // Known clients have shown it already.
-    const isKnown = ways.some(way => way.isKnown && !way.isNear && familyOf(way.client) === family)
+    const isKnown = ways.some(path => path.isKnown && !path.isNear && familyOf(path.client) === family)
     if (isKnown) return []
     if (leaves !== undefined && rpFilter !== undefined) {
       const dropped = rises.IPReversePathFilter ?? 0

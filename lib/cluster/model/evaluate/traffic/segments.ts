@@ -54,7 +54,7 @@ export function judgeLosses(facts: Facts): Problem[] {
   const ofDirectors = losses.flatMap(each => (shared.includes(each) ? [] : reportLoss(each, facts)))
   const isKnown: boolean = slowLinks.has(director.name) || losses.some(({ host }) => host === director.name)
   const common: Problem = reportLoss({ ...first, host: director.name }, facts)
-  return [...ofServers, ...ofDirectors, ...(isKnown ? [] : [blameCommonWay(common, shared)])]
+  return [...ofServers, ...ofDirectors, ...(isKnown ? [] : [blameCommonPath(common, shared)])]
 }
 
 /** Since the last failover or outage. */
@@ -177,7 +177,7 @@ function blameServer(loss: Loss, parts: Parts): Problem | undefined {
   }
 }
 
-function blameCommonWay(ofDirector: Problem, losses: readonly Loss[]): Problem {
+function blameCommonPath(ofDirector: Problem, losses: readonly Loss[]): Problem {
   const { host } = ofDirector
   const text: string = 'all real servers resend lost packets, so their common way is the suspect'
   const shares: string[] = losses.map(each => `${describeShare(each)} on ${each.host}`)

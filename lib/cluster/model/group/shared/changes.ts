@@ -3,15 +3,15 @@
 import type { Fault } from '../../fault.ts'
 import { identifySetting } from '../../settings/changes.ts'
 import type { Context } from '../context.ts'
+import type { FaultPath } from '../suspects/fault-path.ts'
 import { type Ranking, type Rated, rankSuspects } from '../suspects/ranking.ts'
 import { isBlamed } from '../suspects/rate.ts'
 import { isAtMistake, listTriggers } from '../suspects/triggers.ts'
-import type { Way } from '../suspects/way.ts'
 import { absorb } from './merge.ts'
 
 interface Candidate {
   readonly fault: Fault
-  readonly way: Way
+  readonly way: FaultPath
   readonly triggers: ReadonlySet<string>
   /** The higher it is, the more its rule knows about the first trigger. */
   readonly rank: number
@@ -20,7 +20,7 @@ interface Candidate {
 interface Group {
   readonly members: [Fault, ...Fault[]]
   /** That of its first member. */
-  readonly way: Way
+  readonly way: FaultPath
   /** Those that all members have. */
   triggers: ReadonlySet<string>
 }
@@ -56,7 +56,7 @@ export function joinByChange(context: Context): readonly Fault[] {
 }
 
 /** Lost packets hit many services. But a wrong answer comes from one program, which need not serve the other clients. */
-function mayShareCause(one: Way, other: Way): boolean {
+function mayShareCause(one: FaultPath, other: FaultPath): boolean {
   if ([one, other].every(({ isAnswered, defect }) => !isAnswered || defect === 'way')) return true
   return (
     one.services.some(each => other.services.includes(each)) ||

@@ -5,24 +5,28 @@ import type { SectionDifference } from '#wire/settings/pack.ts'
 import type { OnHosts } from '../../settings/changes.ts'
 import { findArea } from '../../settings/effect.ts'
 import type { Context } from '../context.ts'
-import type { Way } from './way.ts'
+import type { FaultPath } from './fault-path.ts'
 
 /** undefined if the setting names no packets, or if the failing ones are unknown. */
 type Match = 'failing' | 'unlikely' | 'others' | undefined
 
 const loopback: RegExp = /^(?:127\.|::1$|localhost$)/
 
-export function matchPackets(difference: OnHosts<SectionDifference>, way: Way, context: Context): Match {
+export function matchPackets(
+  difference: OnHosts<SectionDifference>,
+  path: FaultPath,
+  context: Context,
+): Match {
   const { kind, name, within, before = '', after = before, hosts } = difference
   const setting: string = `${name} ${after}`
-  const { services, endpoints } = way
+  const { services, endpoints } = path
   const isOnDirector: boolean = hosts.every(each => context.findDirector(each))
   // Any service may need DNS.
   if (findArea(difference) !== 'packets' || services.length === 0 || /!|port 53\b/.test(setting))
     return undefined
   if (/(?<!,)\budp[ _]/.test(setting) && services.every(({ key }) => key.startsWith('TCP'))) return 'others'
   const targets: string[] = endpoints.map(({ host = '' }) => host)
-  if (way.defect !== undefined && isOnDirector && isRouteAside(difference, targets, context)) return 'others'
+  if (path.defect !== undefined && isOnDirector && isRouteAside(difference, targets, context)) return 'others'
   const usesNat: boolean = services.some(({ servers }) => servers.some(({ method }) => method === 'NAT'))
   // A real server may forward to its containers, and so may a director.
   if (/ forward /i.test(name) && !(usesNat && isOnDirector)) return 'unlikely'
@@ -31,8 +35,8 @@ export function matchPackets(difference: OnHosts<SectionDifference>, way: Way, c
   if (isLoopback && isOnDirector)
     return endpoints.some(({ host = '' }) => loopback.test(host)) ? 'failing' : 'unlikely'
   const matches: Match[] = [
-    matchPorts(setting, isOnDirector, way, context),
-    matchAddress(name.startsWith('route ') ? name : setting, isOnDirector, way, context),
+    matchPorts(setting, isOnDirector, path, context),
+    matchAddress(name.startsWith('route ') ? name : setting, isOnDirector, path, context),
   ]
   return (['others', 'unlikely', 'failing'] as const).find(each => matches.includes(each))
 }
@@ -54,7 +58,7 @@ export function isRouteAside(
 function matchPorts(
   rule: string,
   isOnDirector: boolean,
-  { services, endpoints, defect, isOfElection }: Way,
+  { services, endpoints, defect, isOfElection }: FaultPath,
   { directors }: Context,
 ): Match {
   const [, side, list] = /\b([ds])ports? ([\d,:-]+)(?: |$)/.exec(rule) ?? []
@@ -86,7 +90,7 @@ function matchPorts(
 function matchAddress(
   setting: string,
   isOnDirector: boolean,
-  way: Way,
+  path: FaultPath,
   { directors, realServers }: Context,
 ): Match {
   const named: string[] = setting.match(/\b\d{1,3}(?:\.\d{1,3}){3}(?:\/\d+)?/g) ?? []
@@ -94,7 +98,7 @@ function matchAddress(
   const spans = named.map(spanOf)
   const isNamed = (address: string = ''): boolean =>
     /^[\d.]+$/.test(address) && spans.some(each => contains(each, spanOf(address)))
-  const { endpoints, defect, services, isOfElection } = way
+  const { endpoints, defect, services, isOfElection } = path
   if (endpoints.some(({ host }) => isNamed(host)))
     return isOnDirector || !/^(?:permanent neighbour|route [\d.]+$)/.test(setting) ? 'failing' : 'unlikely'
   if (services.some(({ vip }) => isNamed(vip)) && defect === undefined) return 'failing'
@@ -103,7 +107,7 @@ function matchAddress(
   const isForStranger: boolean = hosts.length === 0 && / input rule .*(?:-d|daddr) (?!224\.)/i.test(setting)
   if (isForStranger && isOnDirector) return 'others'
   if (endpoints.length === 0 || isOfElection) return undefined
-  if (hosts.length > 0) return hosts.some(({ name }) => way.hosts.has(name)) ? undefined : 'unlikely'
+  if (hosts.length > 0) return hosts.some(({ name }) => path.hosts.has(name)) ? undefined : 'unlikely'
   // Any other address may be that of a client, or of a back end with a name.
   const knowsTargets: boolean =
     defect !== undefined && endpoints.every(({ host = '' }) => /^[\d.]+$/.test(host))

@@ -9,9 +9,9 @@ import type { Problem } from '../../problem.ts'
 import { identifySetting, joinHosts, type OnHosts, sumChanges } from '../../settings/changes.ts'
 import { findSeverity } from '../../settings/effect.ts'
 import type { Context } from '../context.ts'
+import { type FaultPath, findFaultPath, listWords, namesFailing } from './fault-path.ts'
 import { hasTakenOver, incubation, isCovered, listChanges, withoutEchoes } from './past.ts'
 import { type Case, isBlamed, isReadAtStart, outranksCause, rate } from './rate.ts'
-import { findWay, listWords, namesFailing, type Way } from './way.ts'
 import { findWorkingSibling, hasWorkedWithSameSettings } from './weak.ts'
 
 export type Suspect =
@@ -43,11 +43,11 @@ export function rankSuspects(fault: Fault, context: Context): Ranking | undefine
   if (known.length === 0 || fault.isPlanned || fault.cause.rule === 'door-failed') return undefined
   const seen: Problem[] = hurting.filter(({ place }) => place === 'service')
   const good = context.settings.findGoodLook(seen.length > 0 ? seen : hurtsUsers ? hurting : alike)
-  const way: Way = findWay(fault, good, context)
-  const hosts: string[] = known.filter(each => way.hosts.has(each))
+  const path: FaultPath = findFaultPath(fault, good, context)
+  const hosts: string[] = known.filter(each => path.hosts.has(each))
   const changes = listChanges(known, good?.time ?? context.ended - incubation, context)
   const earlier =
-    good === undefined ? [] : listEarlier(known, good, context).filter(each => isOnWay(each, way))
+    good === undefined ? [] : listEarlier(known, good, context).filter(each => isOnPath(each, path))
   const recent: Suspect[] = [
     ...changes,
     ...earlier.filter(
@@ -56,34 +56,34 @@ export function rankSuspects(fault: Fault, context: Context): Ranking | undefine
         (each.until > good.time - incubation || each.hosts.some(host => hasTakenOver(host, good, context))),
     ),
   ]
-  const isProxyLikelier: boolean = recent.some(each => outranksCause(each, fault, way, context))
-  const workingHost: string | undefined = findWorkingSibling(fault, way)
+  const isProxyLikelier: boolean = recent.some(each => outranksCause(each, fault, path, context))
+  const workingHost: string | undefined = findWorkingSibling(fault, path)
   const isWeak: boolean =
     isProxyLikelier ||
     workingHost !== undefined ||
-    hasWorkedWithSameSettings(fault, way, good, recent, context)
+    hasWorkedWithSameSettings(fault, path, good, recent, context)
   // After the removal of a rule that accepts, a check blames the next rule that drops.
   const lacksRule: boolean = fault.shared?.cut?.kind === 'filter' && fault.shared.cut.after === undefined
-  const lacksFix: boolean = isWeak || lacksRule || (way.blamed.length === 0 && showsOnlySymptom(fault))
-  const own: Case = { fault, way, context, isOpen: lacksFix || fault.isUnproven, isWeak }
+  const lacksFix: boolean = isWeak || lacksRule || (path.blamed.length === 0 && showsOnlySymptom(fault))
+  const own: Case = { fault, way: path, context, isOpen: lacksFix || fault.isUnproven, isWeak }
   const all: Suspect[] = [
     ...changes,
     // Without a reload, an edit has no effect. But the rules read keepalived.conf, and an old address or certificate may fail.
     ...listPending(known, context).filter(
-      each => each.kind !== 'proxy' || namesFailing(each, way) || isBlamed(each, own),
+      each => each.kind !== 'proxy' || namesFailing(each, path) || isBlamed(each, own),
     ),
     ...earlier.filter(each => good !== undefined && hasLateEffect(each, good, own)),
-    ...listDifferences(hosts, way, good, context).filter(each => own.isOpen || isBlamed(each, own)),
+    ...listDifferences(hosts, path, good, context).filter(each => own.isOpen || isBlamed(each, own)),
   ]
   const rated: Rated[] = all
-    .map((suspect): Rated => ({ suspect, rating: rate(suspect, own) - findHandicap(suspect, way) }))
+    .map((suspect): Rated => ({ suspect, rating: rate(suspect, own) - findHandicap(suspect, path) }))
     .filter(({ rating }) => rating >= minRating)
     .sort((one, other) => other.rating - one.rating)
   return { good, workingHost, isProxyLikelier, own, lacksFix, changes, rated }
 }
 
-export function isOnWay({ hosts }: Pick<Suspect, 'hosts'>, way: Way): boolean {
-  return hosts.some(each => way.hosts.has(each))
+export function isOnPath({ hosts }: Pick<Suspect, 'hosts'>, path: FaultPath): boolean {
+  return hosts.some(each => path.hosts.has(each))
 }
 
 /** The cluster has worked with this change. So it only counts if it has just come into effect, or if its harm may be delayed. */
@@ -154,7 +154,7 @@ const maxCompared: number = 3
 /** Those in which a failing host differs from all that work. */
 function listDifferences(
   hosts: readonly string[],
-  way: Way,
+  path: FaultPath,
   good: GoodSnapshot | undefined,
   context: Context,
 ): Suspect[] {
@@ -164,11 +164,11 @@ function listDifferences(
     host => !good || !isCovered(host, good, context) || hasTakenOver(host, good, context),
   )
   const all = unproven.slice(0, maxCompared).flatMap(host => {
-    const twins: string[] = findDirector(host) ? namesOf(directors) : [...way.siblings]
-    const isFailing: boolean = way.failing.has(host)
-    if (!isFailing && good === undefined && hosts.some(each => way.failing.has(each))) return []
+    const twins: string[] = findDirector(host) ? namesOf(directors) : [...path.siblings]
+    const isFailing: boolean = path.failing.has(host)
+    if (!isFailing && good === undefined && hosts.some(each => path.failing.has(each))) return []
     const [other, ...rest] = twins
-      .filter(each => each !== host && !way.failing.has(each) && settings.of(each).sections.length > 0)
+      .filter(each => each !== host && !path.failing.has(each) && settings.of(each).sections.length > 0)
       .slice(0, maxCompared)
     if (other === undefined) return []
     const compareWith = (twin: string) => settings.compare(settings.of(twin), settings.of(host)).differences
@@ -196,7 +196,7 @@ const handicaps: Readonly<Record<Suspect['found'], number>> = {
 }
 
 /** The earlier change of a standby only meets clients after its takeover, so it is nearly as good as a new one. */
-function findHandicap({ found, hosts }: Suspect, { successors }: Way): number {
+function findHandicap({ found, hosts }: Suspect, { successors }: FaultPath): number {
   return found === 'earlier' && hosts.every(each => successors.includes(each)) ? 0.5 : handicaps[found]
 }
 

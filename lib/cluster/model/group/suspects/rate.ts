@@ -7,13 +7,13 @@ import type { Problem } from '../../problem.ts'
 import type { OnHosts } from '../../settings/changes.ts'
 import { type Area, findArea, findSeverity, type Severity } from '../../settings/effect.ts'
 import type { Context } from '../context.ts'
+import { type FaultPath, isBeside, listWords, namesFailing } from './fault-path.ts'
 import { matchPackets } from './packets.ts'
-import { isBeside, listWords, namesFailing, type Way } from './way.ts'
 
 /** A Case is a fault with all that decides about its suspects. */
 export interface Case {
   readonly fault: Fault
-  readonly way: Way
+  readonly way: FaultPath
   readonly context: Context
   /** No rule has proven a cause. */
   readonly isOpen: boolean
@@ -186,19 +186,19 @@ export function isReadAtStart({ kind, name }: SectionDifference): boolean {
 export function outranksCause(
   change: OnHosts<SectionDifference>,
   fault: Fault,
-  way: Way,
+  path: FaultPath,
   context: Context,
 ): boolean {
   const { kind, name, before = '', hosts } = change
   const { rule, check, values, host } = fault.cause
-  if (kind !== 'proxy' || !hosts.includes(host) || isBeside(change, way)) return false
+  if (kind !== 'proxy' || !hosts.includes(host) || isBeside(change, path)) return false
   if (!runsProxy(host, change, context)) return false
-  if (isMistakeInFile(check, rule)) return fault.isUnproven && way.isAnswered
+  if (isMistakeInFile(check, rule)) return fault.isUnproven && path.isAnswered
   const [, port = ''] = /^\S*?(\d+)(?: |$)/.exec(before) ?? []
   return (
     hasTrait(values.reason ?? rule, 'no socket') &&
     values.unit !== undefined &&
     (name === 'bind' || name === 'listen') &&
-    way.words.has(port)
+    path.words.has(port)
   )
 }

@@ -8,7 +8,7 @@ import { identifySetting, type OnHosts } from '../../settings/changes.ts'
 import { findSeverity } from '../../settings/effect.ts'
 import type { Context } from '../context.ts'
 import { isCovered } from './past.ts'
-import { isOnWay, type Ranking, type Rated, rankSuspects, type Suspect } from './ranking.ts'
+import { isOnPath, type Ranking, type Rated, rankSuspects, type Suspect } from './ranking.ts'
 import { type Case, isBlamed, points } from './rate.ts'
 import { listTriggers } from './triggers.ts'
 import { findUnprovenHarm } from './unproven.ts'
@@ -36,8 +36,8 @@ export function inquire(fault: Fault, context: Context): Inquiry | undefined {
   const rated: Rated[] = choose(ranking)
   const suspects: Suspect[] = rated.map(({ suspect }) => suspect)
   const isLead: boolean = hasLead(rated, ranking)
-  const onWay: OnHosts<Change>[] = changes.filter(each => isOnWay(each, way))
-  const isCalm: boolean = lacksFix && seesWholeWay(own) && suspects.length + onWay.length === 0
+  const onWay: OnHosts<Change>[] = changes.filter(each => isOnPath(each, way))
+  const isCalm: boolean = lacksFix && seesWholePath(own) && suspects.length + onWay.length === 0
   const hasMore: boolean =
     lacksFix && (isLead || way.defect !== 'port') && onWay.some(each => each !== suspects[0])
   const firstTime: number = changes.reduce(
@@ -59,7 +59,7 @@ export function inquire(fault: Fault, context: Context): Inquiry | undefined {
   }
 }
 
-function seesWholeWay({ way, context }: Case): boolean {
+function seesWholePath({ way, context }: Case): boolean {
   return way.defect === undefined && [...way.hosts].every(each => context.settings.hasSent(each))
 }
 
@@ -69,7 +69,7 @@ function hasLead([best]: readonly Rated[], ranking: Ranking): boolean {
   if (!lacksFix && best.suspect.kind === 'certificate') return best.suspect.found === 'not loaded'
   if (!lacksFix) return isBetterThanRule(best, ranking)
   // A host without an agent may have changed too, so a suspect elsewhere must be a better one.
-  return own.isWeak || best.rating >= (seesWholeWay(own) ? points.unknown : points.drastic - 1)
+  return own.isWeak || best.rating >= (seesWholePath(own) ? points.unknown : points.drastic - 1)
 }
 
 /** Whether undoing the trigger helps more than the step of the rule. */

@@ -5,9 +5,9 @@ import { hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
 import type { Problem } from '../../problem.ts'
 import { findArea, findSeverity } from '../../settings/effect.ts'
 import { findOnset, listLosses } from '../shared/losses.ts'
+import { namesFailing } from './fault-path.ts'
 import type { Ranking, Rated } from './ranking.ts'
 import { type Case, isBlamed, points } from './rate.ts'
-import { namesFailing } from './way.ts'
 import { canCompare } from './weak.ts'
 
 /** A drastic sysctl of a standby that has taken over just reaches this. */

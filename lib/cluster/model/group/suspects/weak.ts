@@ -7,44 +7,47 @@ import type { Fault } from '../../fault.ts'
 import type { Problem } from '../../problem.ts'
 import type { OnHosts } from '../../settings/changes.ts'
 import type { Context } from '../context.ts'
+import { type FaultPath, isBeside, namesFailing } from './fault-path.ts'
 import { hasTakenOver, incubation, isCovered } from './past.ts'
-import { isBeside, namesFailing, type Way } from './way.ts'
 
 /** With these lines, keepalived.conf tells the checks what the other settings must be. */
 const demanding: RegExp = /^(?:lb_kind|lvs_method|virtual_server|real_server|protocol|connect_port)$/
 
 /** A table, a certificate and the limit of a program can fail although no setting has changed. */
-export function canCompare({ blamed }: Way): boolean {
+export function canCompare({ blamed }: FaultPath): boolean {
   return (
     blamed.length > 0 && !blamed.some(kind => kind === 'ipvs' || kind === 'certificate' || kind === 'program')
   )
 }
 
 /** Returns a real server that has the same problem, but serves its clients. */
-export function findWorkingSibling({ alike, consequences, isUnproven }: Fault, way: Way): string | undefined {
+export function findWorkingSibling(
+  { alike, consequences, isUnproven }: Fault,
+  path: FaultPath,
+): string | undefined {
   const failing = new Set(consequences.flatMap(({ servers = [] }) => [...servers]))
-  if (!isUnproven || failing.size === 0 || !canCompare(way)) return undefined
+  if (!isUnproven || failing.size === 0 || !canCompare(path)) return undefined
   return alike.find(({ place, host }) => place === 'real server' && !failing.has(host))?.host
 }
 
 /** The last good snapshot had the same settings. For a proven cause, that only counts if keepalived.conf has changed what they must be. */
 export function hasWorkedWithSameSettings(
   fault: Fault,
-  way: Way,
+  path: FaultPath,
   good: GoodSnapshot | undefined,
   changes: readonly OnHosts<SectionDifference>[],
   context: Context,
 ): boolean {
   const { alike } = fault
-  if (good === undefined || !canCompare(way)) return false
+  if (good === undefined || !canCompare(path)) return false
   // A failover brings other settings into play.
   if (context.directors.some(({ name }) => hasTakenOver(name, good, context))) return false
   const isSame = ({ host, check, rule }: Problem): boolean => {
     const isBlamed = ({ kind, name }: SectionDifference): boolean =>
-      way.blamed.includes(kind) && (kind !== 'sysctl' || name.includes(findRule(check, rule)?.sysctl ?? ''))
+      path.blamed.includes(kind) && (kind !== 'sysctl' || name.includes(findRule(check, rule)?.sysctl ?? ''))
     return (
       isCovered(host, good, context) &&
-      !context.settings.listUncovered(host, good.time).some(({ kind }) => way.blamed.includes(kind)) &&
+      !context.settings.listUncovered(host, good.time).some(({ kind }) => path.blamed.includes(kind)) &&
       !changes.some(each => each.hosts.includes(host) && isBlamed(each))
     )
   }
@@ -54,8 +57,8 @@ export function hasWorkedWithSameSettings(
       demanding.test(each.name) &&
       // A new server has never worked.
       (each.before !== undefined || !each.name.endsWith('_server')) &&
-      (namesFailing(each, way) || way.words.size === 0) &&
-      !isBeside(each, way),
+      (namesFailing(each, path) || path.words.size === 0) &&
+      !isBeside(each, path),
   )
   const isOlder: boolean = (context.settings.findGoodLook(alike)?.time ?? 0) < good.time - incubation
   return (hasNewDemand || (fault.isUnproven && isOlder)) && alike.every(isSame)

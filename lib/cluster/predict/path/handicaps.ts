@@ -16,7 +16,7 @@ import { addHost, joinServices, makeGap, serviceFails, unpredictable } from '../
 import type { Proven } from './precedents.ts'
 
 /** The packets of clients need these parts of a director. */
-const onTheWay: ReadonlySet<Part> = new Set(['arrival', 'forwarding', 'NAT', 'way', 'holder'])
+const onThePath: ReadonlySet<Part> = new Set(['arrival', 'forwarding', 'NAT', 'way', 'holder'])
 
 /** The VIPs that arrive at each director. */
 export function groupArrivals(moves: readonly Move[]): Map<string, ReadonlySet<string>> {
@@ -44,7 +44,7 @@ function isHandicap(problem: Problem): boolean {
     !breaks.includes('interface') &&
     !breaks.includes('keepalived') &&
     rule !== 'sync-group-torn' &&
-    breaks.some(each => onTheWay.has(each))
+    breaks.some(each => onThePath.has(each))
   )
 }
 

@@ -17,21 +17,21 @@ import { singlePing } from '#probe/net/single-ping.ts'
 import type { Outcome } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { fewClients } from '#shared/packet-filter/gather.ts'
-import type { Way } from '../facts.ts'
+import type { ClientPath } from '../facts.ts'
 import { type ChosenClient, chooseClients, type Served } from './choose-clients.ts'
 
 /** An address behind NAT. Its VIP stands for clients in the network of the VIP. */
 export type BehindNat = Served & { readonly vip: string | undefined }
 
 /** @param served with DR and TUN: the VIPs that are in use here */
-export async function gatherWays(
+export async function gatherClientPaths(
   served: readonly Served[],
   behindNat: readonly BehindNat[],
   interfaces: readonly Interface[],
   routing: Routing,
   probes: Probes,
   deadline: Deadline,
-): Promise<readonly Way[]> {
+): Promise<readonly ClientPath[]> {
   if (served.length + behindNat.length === 0) return []
   const clients = await readClients(probes, deadline)
   // Behind NAT this host's own connections have the same address. Clients wait, or a newer route has taken them from the interface.
@@ -45,20 +45,20 @@ export async function gatherWays(
     ...chooseClients(clients, served, routing.find).filter(each => !isPlain(each, interfaces, routing)),
     ...nat.map(each => ({ ...each, special: findSpecial(each.client, routing), isBehindNat: true as const })),
   ]
-  const ways = await Promise.all(questions.map(makeAsker(interfaces, probes, deadline)))
-  return ways.flatMap(way => {
-    const earlier = clients.filter(({ served, waitsFor }) => served === way.served && waitsFor === undefined)
-    if (way.isBehindNat && way.isKnown && way.waitsFor === undefined) {
+  const paths = await Promise.all(questions.map(makeAsker(interfaces, probes, deadline)))
+  return paths.flatMap(path => {
+    const earlier = clients.filter(({ served, waitsFor }) => served === path.served && waitsFor === undefined)
+    if (path.isBehindNat && path.isKnown && path.waitsFor === undefined) {
       // Containers of this host may use its address too, and a ban of a few clients is intended.
       const far = earlier.filter(
-        ({ address }) => routing.find(address)?.network !== routing.find(way.served)?.network,
+        ({ address }) => routing.find(address)?.network !== routing.find(path.served)?.network,
       )
-      const isLost = !way.answer.ok || way.isDead || isUnanswered(way.nextHop)
-      return isLost && far.every(isTaken) ? way : []
+      const isLost = !path.answer.ok || path.isDead || isUnanswered(path.nextHop)
+      return isLost && far.every(isTaken) ? path : []
     }
-    return way.waitsFor !== undefined && doAllWait(earlier, clients)
-      ? { ...way, allWait: true as const }
-      : way
+    return path.waitsFor !== undefined && doAllWait(earlier, clients)
+      ? { ...path, allWait: true as const }
+      : path
   })
 }
 
@@ -141,7 +141,7 @@ function makeAsker(
   interfaces: readonly Interface[],
   probes: Probes,
   deadline: Deadline,
-): (question: ChosenClient) => Promise<Way> {
+): (question: ChosenClient) => Promise<ClientPath> {
   const asked = new Map<string, Promise<string | undefined>>()
   let first: ReturnType<typeof readNeighbours> | undefined
   const get = (words: readonly string[]): Promise<Outcome<Route>> =>

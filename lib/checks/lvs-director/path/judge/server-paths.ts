@@ -11,11 +11,11 @@ import { isUnanswered } from '#parsers/host/neighbour.ts'
 import { dropsPackets, parseRouteError } from '#parsers/host/route.ts'
 import { allowForChange, type DirectorView, ifServing } from '../../director-view.ts'
 import { listHosts, nameRealServers } from '../../words.ts'
-import type { WayFacts } from '../facts.ts'
+import type { ServerPathFacts } from '../facts.ts'
 import { report } from '../rules.ts'
 
 /** Why packets do not reach a real server. Those with equal values are one problem. */
-interface WayFault {
+interface PathFault {
   /** Default: real-server-unroutable. */
   readonly rule?: 'real-server-neighbour'
   /** With `address`, it concerns only this real server. */
@@ -25,7 +25,7 @@ interface WayFault {
 }
 
 /** In the order in which the kernel decides. */
-const searches: readonly ((way: WayFacts, vips: ReadonlySet<string>) => WayFault | undefined)[] = [
+const searches: readonly ((path: ServerPathFacts, vips: ReadonlySet<string>) => PathFault | undefined)[] = [
   findOwnAddress,
   findDownInterface,
   findDrop,
@@ -36,9 +36,9 @@ const searches: readonly ((way: WayFacts, vips: ReadonlySet<string>) => WayFault
 ]
 
 /** Why packets to real servers do not leave this host, or go astray. */
-export function judgeWays(view: DirectorView): Finding[] {
+export function judgeServerPaths(view: DirectorView): Finding[] {
   const reported = new Set(view.instances.flatMap(({ downInterfaces }) => downInterfaces))
-  const ways = (view.facts.path?.ways ?? []).filter(
+  const paths = (view.facts.path?.ways ?? []).filter(
     ({ network }) => network === undefined || !reported.has(network.interface),
   )
   const vips = new Set(vipsOf(view.expected?.instances ?? []))
@@ -46,9 +46,11 @@ export function judgeWays(view: DirectorView): Finding[] {
   const behindNat = new Set(
     view.expected?.realServers?.flatMap(({ address, method }) => (method === 'NAT' ? [address] : [])),
   )
-  const problems = ways.flatMap(way => {
-    const [problem] = searches.flatMap(find => find(way, behindNat.has(way.address) ? new Set() : vips) ?? [])
-    return problem === undefined ? [] : [{ way, problem }]
+  const problems = paths.flatMap(path => {
+    const [problem] = searches.flatMap(
+      find => find(path, behindNat.has(path.address) ? new Set() : vips) ?? [],
+    )
+    return problem === undefined ? [] : [{ way: path, problem }]
   })
   return groupAlike(problems, ({ problem }) => JSON.stringify(problem.values)).map(all => {
     const [{ problem }] = all
@@ -72,7 +74,7 @@ export function judgeWays(view: DirectorView): Finding[] {
   })
 }
 
-function findOwnAddress({ address, isHere }: WayFacts): WayFault | undefined {
+function findOwnAddress({ address, isHere }: ServerPathFacts): PathFault | undefined {
   if (isHere !== true) return undefined
   return {
     text: subject => say`${thisHost} has the address of ${subject} itself, so packets never leave it`,
@@ -81,7 +83,7 @@ function findOwnAddress({ address, isHere }: WayFacts): WayFault | undefined {
   }
 }
 
-function findDownInterface({ network }: WayFacts): WayFault | undefined {
+function findDownInterface({ network }: ServerPathFacts): PathFault | undefined {
   if (network === undefined || network.isRunning) return undefined
   return {
     text: subject => say`${network.interface} is down or has no carrier: it leads to ${subject}`,
@@ -93,7 +95,7 @@ function findDownInterface({ network }: WayFacts): WayFault | undefined {
   }
 }
 
-function findDrop({ route, entry }: WayFacts): WayFault | undefined {
+function findDrop({ route, entry }: ServerPathFacts): PathFault | undefined {
   if (route.ok ? !dropsPackets(route.value) : route.kind !== 'unreachable') return undefined
   const type = route.ok ? route.value.type : parseRouteError(route.text)
   if (type === undefined) {
@@ -116,7 +118,7 @@ function findDrop({ route, entry }: WayFacts): WayFault | undefined {
 }
 
 /** A route to another interface is fine if the real server answers there, such as a container. */
-function findDetour({ address, route, entry, network, neighbour }: WayFacts): WayFault | undefined {
+function findDetour({ address, route, entry, network, neighbour }: ServerPathFacts): PathFault | undefined {
   const isResolved = neighbour?.mac !== undefined && !isUnanswered(neighbour.state)
   if (!route.ok || network === undefined || route.value.gateway !== undefined || isResolved) return undefined
   const { device, type } = route.value
@@ -134,7 +136,7 @@ function findDetour({ address, route, entry, network, neighbour }: WayFacts): Wa
 }
 
 /** Real servers with DR have the VIP too: they drop packets that seem to come from themselves. */
-function findSource({ route }: WayFacts, vips: ReadonlySet<string>): WayFault | undefined {
+function findSource({ route }: ServerPathFacts, vips: ReadonlySet<string>): PathFault | undefined {
   const source = route.ok && route.value.type === 'unicast' ? route.value.source : undefined
   if (source === undefined || !vips.has(source)) return undefined
   return {
@@ -150,7 +152,7 @@ function findSource({ route }: WayFacts, vips: ReadonlySet<string>): WayFault | 
   }
 }
 
-function findMissingArp({ network }: WayFacts): WayFault | undefined {
+function findMissingArp({ network }: ServerPathFacts): PathFault | undefined {
   if (network?.isWithoutArp !== true) return undefined
   return {
     rule: 'real-server-neighbour',
@@ -160,7 +162,7 @@ function findMissingArp({ network }: WayFacts): WayFault | undefined {
   }
 }
 
-function findFixedNeighbour({ address, neighbour, isAlive }: WayFacts): WayFault | undefined {
+function findFixedNeighbour({ address, neighbour, isAlive }: ServerPathFacts): PathFault | undefined {
   if (isAlive !== false || neighbour === undefined) return undefined
   const { mac = 'no address', device } = neighbour
   return {

@@ -15,7 +15,7 @@ import type { Problem } from '../../problem.ts'
 import type { Context } from '../context.ts'
 import { hasTakenOver } from './past.ts'
 
-export interface Way {
+export interface FaultPath {
   /** The hosts that the checks name. */
   readonly failing: ReadonlySet<string>
   /** These, and the others that the clients pass. */
@@ -61,11 +61,11 @@ const ofElection: readonly Part[] = [
   'VIP',
 ]
 
-export function findWay(
+export function findFaultPath(
   { cause, alike, consequences, hurting }: Fault,
   good: GoodSnapshot | undefined,
   context: Context,
-): Way {
+): FaultPath {
   const { index, findVip } = context
   // A symptom of two faults is only among the consequences of the first.
   const all: Problem[] = [...alike, ...consequences, ...hurting]
@@ -195,23 +195,23 @@ export function listWords({ within, name, before = '', after = '' }: SectionDiff
 }
 
 /** A mere number does not count, because it is seldom a port. */
-export function namesFailing(difference: SectionDifference, { words }: Way): boolean {
+export function namesFailing(difference: SectionDifference, { words }: FaultPath): boolean {
   return listWords(difference).some(word => words.has(word) && !/^\d+$/.test(word))
 }
 
 /** The setting belongs to another service, website, pool or address family. */
-export function isBeside(difference: SectionDifference, way: Way): boolean {
+export function isBeside(difference: SectionDifference, path: FaultPath): boolean {
   const { kind, name, within, before, after } = difference
-  if (!way.usesIpv6 && /ipv6|ip6|::/i.test(name)) return true
+  if (!path.usesIpv6 && /ipv6|ip6|::/i.test(name)) return true
   const block: string = withoutChecksum(kind === 'certificate' ? name : (within[0] ?? before ?? after ?? ''))
   // A website may take over the name of the failing one, and a frontend may have the name of a pool.
   if (
     kind === 'proxy' &&
-    (block.startsWith('frontend ') || (name !== 'server' && namesFailing(difference, way)))
+    (block.startsWith('frontend ') || (name !== 'server' && namesFailing(difference, path)))
   )
     return false
   // A renamed pool still works. But a virtual server with a new port or protocol has lost its clients.
   const blocks: string[] =
     kind === 'proxy' && within.length === 0 ? [block, withoutChecksum(after ?? '')] : [block]
-  return name !== 'protocol' && blocks.some(each => way.working.has(each.split(' ').at(-1) ?? ''))
+  return name !== 'protocol' && blocks.some(each => path.working.has(each.split(' ').at(-1) ?? ''))
 }

@@ -3,7 +3,7 @@ import { posix } from 'node:path'
 import type { AccessLine } from './format.ts'
 import type { Place, Site } from './sites.ts'
 
-export interface Way {
+export interface RequestPath {
   readonly site: Site
   readonly place: Place
   /** undefined if the place passes nothing on. */
@@ -20,7 +20,7 @@ interface Scope<Result> {
   /** Those of the beginnings, the longest first. */
   readonly lengths: readonly number[]
   readonly exact: ReadonlySet<string>
-  readonly ways: Map<string, Way[]>
+  readonly ways: Map<string, RequestPath[]>
   readonly results: Map<string, Result>
 }
 
@@ -32,10 +32,10 @@ const maxWork: number = 2_000_000
  * @param sites those of one log
  * @param conclude gets the ways, and may only use the status, the port and the upstream of the line
  */
-export function prepareWays<Result>(
+export function preparePaths<Result>(
   sites: readonly Site[],
   poolNames: PoolNames,
-  conclude: (ways: readonly Way[], line: AccessLine) => Result,
+  conclude: (paths: readonly RequestPath[], line: AccessLine) => Result,
 ): (line: AccessLine) => Result | undefined {
   const byName = groupSites(sites, ({ website }) => website.names)
   const byServerName = groupSites(sites, ({ serverName }) => [serverName || '-', serverName])
@@ -59,9 +59,9 @@ export function prepareWays<Result>(
     if (known !== undefined) return known
     work += scope.sites.length
     if (work > maxWork) return undefined
-    const ofPath = (own: string | undefined): Way[] =>
-      scope.ways.getOrInsertComputed(`${own}`, () => scope.sites.flatMap(each => listWays(each, own)))
-    return scope.results.getOrInsert(key, conclude(narrowWays(ofPath, path, line, poolNames), line))
+    const ofPath = (own: string | undefined): RequestPath[] =>
+      scope.ways.getOrInsertComputed(`${own}`, () => scope.sites.flatMap(each => listRequestPaths(each, own)))
+    return scope.results.getOrInsert(key, conclude(narrowPaths(ofPath, path, line, poolNames), line))
   }
 }
 
@@ -131,7 +131,7 @@ function shortenPath(written: string, { exact, beginnings, lengths }: Scope<unkn
 }
 
 /** @param path undefined for any */
-function listWays(site: Site, path: string | undefined): Way[] {
+function listRequestPaths(site: Site, path: string | undefined): RequestPath[] {
   return (path === undefined ? site.places : listPlaces(site, path)).flatMap(place => {
     const pools: readonly (string | undefined)[] = site.pools.get(place.location) ?? [undefined]
     return pools.map(pool => ({ site, place, pool }))
@@ -153,17 +153,17 @@ function listPlaces({ places, pools }: Site, path: string): Place[] {
   return [best, ...(best.match === 'prefix' ? pattern : []), ...(mayLeave ? name : [])]
 }
 
-function narrowWays(
-  ofPath: (path: string | undefined) => readonly Way[],
+function narrowPaths(
+  ofPath: (path: string | undefined) => readonly RequestPath[],
   path: string | undefined,
   { status, upstream, proxyHost }: AccessLine,
   poolNames: PoolNames,
-): readonly Way[] {
-  const ways = narrow(ofPath(path), ({ place: { returns } }) => (returns ?? status) === status)
+): readonly RequestPath[] {
+  const paths = narrow(ofPath(path), ({ place: { returns } }) => (returns ?? status) === status)
   const names: string[] = [upstream, proxyHost].flatMap(each => (each && each !== '-' ? each : []))
-  if (names.length === 0) return ways
-  const isNamed = ({ pool = '' }: Way): boolean => names.every(each => poolNames.get(pool)?.has(each))
+  if (names.length === 0) return paths
+  const isNamed = ({ pool = '' }: RequestPath): boolean => names.every(each => poolNames.get(pool)?.has(each))
   // A rewrite may have led the request to another location.
-  const named = [ways, ofPath(undefined)].map(each => each.filter(isNamed)).find(({ length }) => length > 0)
-  return named ?? narrow(ways, ({ pool }) => pool !== undefined)
+  const named = [paths, ofPath(undefined)].map(each => each.filter(isNamed)).find(({ length }) => length > 0)
+  return named ?? narrow(paths, ({ pool }) => pool !== undefined)
 }

@@ -15,7 +15,7 @@ import type { Conversation, OwnVip } from '../../facts.ts'
 import type { ServiceOptions } from '../../options.ts'
 import { report } from '../../rules.ts'
 
-export interface WayToVip {
+export interface PathToVip {
   /** No connection through the VIP was made. */
   readonly isUnheard: boolean
   /** The director refuses all connections: it has no real server for them. */
@@ -50,7 +50,7 @@ export function reportOwnNetwork(
 export function adviseNext(
   vip: string,
   verdicts: readonly AttemptVerdict[],
-  way: WayToVip,
+  way: PathToVip,
   { realserver, config, 'on-directors': isLocal }: ServiceOptions,
 ): Action[] | undefined {
   if (verdicts.every(({ isSilent }) => isSilent)) return undefined
@@ -76,7 +76,7 @@ function runOnDirector(command: string): Action {
   return elsewhere(look('Run on the active director', command))
 }
 
-function adviseOnDirector(vip: string, { firstHop, isUdp }: WayToVip): Action[] {
+function adviseOnDirector(vip: string, { firstHop, isUdp }: PathToVip): Action[] {
   if (isUnclaimed(firstHop)) return [checkBothDirectors]
   const command = `check_lvs_realserver --local-service ${quoteWord(isUdp ? `${vip}/udp` : vip)} --firewall`
   return [suspectOwnHost(firstHop) ?? [], runOnDirector(command)].flat()
@@ -86,7 +86,7 @@ function adviseOnDirector(vip: string, { firstHop, isUdp }: WayToVip): Action[] 
 const isCut = ['no-answer', 'broken-off']
 
 /** Leads to the hop where the packets stop. */
-export function adviseWalk(vip: string, { firstHop, isRefused }: WayToVip): Action[] {
+export function adviseWalk(vip: string, { firstHop, isRefused }: PathToVip): Action[] {
   if (isUnclaimed(firstHop)) return [checkBothDirectors]
   if (isRefused)
     return [

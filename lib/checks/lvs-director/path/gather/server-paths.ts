@@ -15,7 +15,7 @@ import { valueIfOk } from '#probe/outcome.ts'
 import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
 import { locateVips, roleOf } from '../../roles/vip-locations.ts'
-import type { PathFacts, VirtualAnswers, WayFacts } from '../facts.ts'
+import type { PathFacts, ServerPathFacts, VirtualAnswers } from '../facts.ts'
 import { addAlike } from './real-servers.ts'
 import type { PathRequest } from './request.ts'
 
@@ -23,13 +23,13 @@ import type { PathRequest } from './request.ts'
 const limit = 8
 
 /** Reads what the kernel does with packets to real servers that get no clients, or whose clients get no answer. */
-export async function findWays(
+export async function findServerPaths(
   { expected, table }: PathRequest,
   answers: readonly VirtualAnswers[],
   routes: readonly RouteEntry[],
   probes: Probes,
   deadline: Deadline,
-): Promise<WayFacts[]> {
+): Promise<ServerPathFacts[]> {
   const regular = (expected.realServers ?? []).filter(({ isSorry }) => isSorry !== true)
   const servers = [...new Set(addressesOf(regular))]
   const used = new Set(listUsed(table.services.values()))
@@ -53,13 +53,13 @@ export async function findWays(
     neighbours: neighbours.ok ? neighbours.value : [],
     interfaces: interfaces.ok ? interfaces.value : [],
   }
-  const ways = await Promise.all(
+  const paths = await Promise.all(
     all.slice(0, limit).map(each => describe(each, used.has(each), findEntry(each), about, probes, deadline)),
   )
   // The default route also leads to the network of an interface that is down.
   const routeOf = (address: string) =>
     `${findEntry(address)?.network} ${findNetwork(address, undefined, about.interfaces)?.interface}`
-  return addAlike(ways, all.slice(limit), routeOf)
+  return addAlike(paths, all.slice(limit), routeOf)
 }
 
 /** The addresses of real servers that get clients. */
@@ -76,7 +76,7 @@ async function describe(
   about: { readonly neighbours: readonly Neighbour[]; readonly interfaces: readonly Interface[] },
   probes: Probes,
   deadline: Deadline,
-): Promise<WayFacts> {
+): Promise<ServerPathFacts> {
   const route = await readRoute(address, probes, deadline)
   const device = valueIfOk(route)?.device
   const neighbour = about.neighbours.find(each => each.address === address && each.device === device)
@@ -111,7 +111,7 @@ function findNetwork(
   address: string,
   device: string | undefined,
   interfaces: readonly Interface[],
-): WayFacts['network'] {
+): ServerPathFacts['network'] {
   const near = interfaces.filter(
     each =>
       !isLoopback(each) &&
@@ -142,12 +142,12 @@ async function isStrayHere(address: string, probes: Probes, deadline: Deadline):
  */
 export async function findSilentLinks(
   { expected, vips }: PathRequest,
-  ways: readonly WayFacts[],
+  paths: readonly ServerPathFacts[],
   working: ReadonlySet<string>,
   probes: Probes,
   deadline: Deadline,
 ): Promise<string[]> {
-  const near = ways.filter(
+  const near = paths.filter(
     ({ network }) => network?.isRunning && !network.isWithoutArp && !working.has(network.interface),
   )
   const found = [...Map.groupBy(near, ({ network }) => network?.interface ?? '')].map(async ([link, own]) => {
@@ -176,12 +176,12 @@ const arpMs = 2_500
 /** If real servers fail, asks who else has the address from which this host checks them. */
 export async function findDuplicateAddress(
   { expected }: PathRequest,
-  ways: readonly WayFacts[],
+  paths: readonly ServerPathFacts[],
   probes: Probes,
   deadline: Deadline,
 ): Promise<PathFacts['twin']> {
   const vips = new Set(vipsOf(expected.instances))
-  const [own] = ways.flatMap(({ route }) => {
+  const [own] = paths.flatMap(({ route }) => {
     const { source, device, type } = route.ok ? route.value : {}
     const isOwn = type === 'unicast' && source !== undefined && familyOf(source) === 4 && !vips.has(source)
     return isOwn && device !== undefined ? { address: source, interface: device } : []

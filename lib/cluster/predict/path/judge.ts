@@ -9,12 +9,12 @@ import { type Aftermath, findEnd, followClients } from './follow.ts'
 import type { HopReason } from './hop.ts'
 
 /** The concerns of a prediction. Ways that end for the same reason share one. */
-export function judgeWays(cluster: Cluster, aftermath: Aftermath): Concern[] {
+export function judgeServicePaths(cluster: Cluster, aftermath: Aftermath): Concern[] {
   const { ways, objections } = followClients(cluster, aftermath)
-  const ends = ways.flatMap(way => {
-    const hop = findEnd(way)
-    const { is, reason } = hop === undefined ? {} : way.hops[hop]
-    return reason === undefined ? [] : { ...way, hop, is, reason }
+  const ends = ways.flatMap(path => {
+    const hop = findEnd(path)
+    const { is, reason } = hop === undefined ? {} : path.hops[hop]
+    return reason === undefined ? [] : { ...path, hop, is, reason }
   })
   const alike = groupAlike(
     ends,

@@ -28,16 +28,16 @@ export interface Aftermath {
   readonly isPlanned: boolean
 }
 
-export interface Way {
+export interface ServicePath {
   /** Without both, it stands for the VIPs and services that no director has described. */
   readonly service: Service | undefined
   readonly vip: string | undefined
   readonly hops: Readonly<Record<HopName, Hop>>
 }
 
-export interface Ways {
+export interface ServicePaths {
   /** One for each service, and for each VIP without any. */
-  readonly ways: readonly Way[]
+  readonly ways: readonly ServicePath[]
   /** What the simulation and the checks object to. A hop that one of these decides has no reason of its own. */
   readonly objections: readonly Concern[]
 }
@@ -47,9 +47,9 @@ const no: Hop = { is: 'no' }
 /** Clients feel this already. It may be mild, so it must not hide a doubt about the event. */
 const stillHurt: Hop = { is: 'no' }
 /** A request through the VIP has passed each hop. */
-const open: Way['hops'] = { holder: yes, address: yes, filter: yes, service: yes, server: yes }
+const open: ServicePath['hops'] = { holder: yes, address: yes, filter: yes, service: yes, server: yes }
 /** Nothing is known behind a holder that is unknown or absent. */
-const blind: Way['hops'] = {
+const blind: ServicePath['hops'] = {
   holder: unknown,
   address: unknown,
   filter: unknown,
@@ -58,7 +58,7 @@ const blind: Way['hops'] = {
 }
 
 /** @param aftermath absent for the present */
-export function followClients(cluster: Cluster, aftermath?: Aftermath): Ways {
+export function followClients(cluster: Cluster, aftermath?: Aftermath): ServicePaths {
   const objections = listObjections(cluster, aftermath)
   const findObjection = indexObjections(objections)
   const { after: situation = cluster.situation, vips: moves = [], services = [] } = aftermath ?? {}
@@ -69,7 +69,7 @@ export function followClients(cluster: Cluster, aftermath?: Aftermath): Ways {
   const usual: readonly string[] = findUsualHolder(cluster, aftermath)
   const handovers = indexHandovers(aftermath?.events, moves)
 
-  const follow = (service: Service | undefined, vip: string | undefined): Way['hops'] => {
+  const follow = (service: Service | undefined, vip: string | undefined): ServicePath['hops'] => {
     const [move, seen] = [moveOf.get(vip), cluster.findVip(vip)]
     const isHurt: boolean = feelsHarm(cluster, service, vip)
     const isAnswered: boolean = !isHurt && service?.answers.or(undefined) !== undefined
@@ -116,16 +116,16 @@ export function followClients(cluster: Cluster, aftermath?: Aftermath): Ways {
   const bare = vips.difference(new Set(cluster.services.map(({ vip }) => vip)))
   const isUndescribed: boolean =
     hasConfiguration(cluster) && cluster.directors.every(({ description, copy }) => !description && !copy)
-  const ways: Way[] = [
+  const paths: ServicePath[] = [
     ...cluster.services.map(service => ({ service, vip: service.vip, hops: follow(service, service.vip) })),
     ...[...bare].map(vip => ({ service: undefined, vip, hops: follow(undefined, vip) })),
     ...(isUndescribed ? [{ service: undefined, vip: undefined, hops: blind }] : []),
   ]
-  return { ways, objections: Object.values(objections).flat() }
+  return { ways: paths, objections: Object.values(objections).flat() }
 }
 
 /** The hop at which a way ends: the first no, or else the first unknown. undefined if each is a yes. */
-export function findEnd({ hops }: Way): HopName | undefined {
+export function findEnd({ hops }: ServicePath): HopName | undefined {
   const isFinal = (hop: Hop): boolean => hop.is === 'no' && hop !== stillHurt
   return hopNames.find(each => isFinal(hops[each])) ?? hopNames.find(each => hops[each].is !== 'yes')
 }

@@ -9,7 +9,7 @@ import type { Finding } from '#findings.ts'
 import { effective } from '#parsers/host/arp-settings.ts'
 import { isPermanent, isUnanswered } from '#parsers/host/neighbour.ts'
 import { parseRouteError } from '#parsers/host/route.ts'
-import type { Way } from '../facts.ts'
+import type { ClientPath } from '../facts.ts'
 import { report } from '../rules.ts'
 
 /** Why packets of a client stop. */
@@ -28,10 +28,10 @@ export const findGateway: Action = look(
 )
 
 /** Reports where packets of clients stop on this host, with DR and TUN. */
-export function judgeWays(ways: readonly Way[]): Finding[] {
-  const found = ways.filter(isJudgedHere).flatMap(way => {
-    const problem = isBan(way) ? undefined : (judgeArrival(way) ?? judgeAnswer(way))
-    return problem === undefined ? [] : { way, problem }
+export function judgeClientPaths(paths: readonly ClientPath[]): Finding[] {
+  const found = paths.filter(isJudgedHere).flatMap(path => {
+    const problem = isBan(path) ? undefined : (judgeArrival(path) ?? judgeAnswer(path))
+    return problem === undefined ? [] : { way: path, problem }
   })
   return groupAlike(found, ({ problem }) => problem.cause).map(same => {
     const [{ way, problem }, ...others] = same
@@ -46,35 +46,35 @@ export function judgeWays(ways: readonly Way[]): Finding[] {
 }
 
 /** Nothing on this host stops the answers, but no client confirms them. */
-export function judgeHalfOpen(ways: readonly Way[] = []): Finding[] {
-  const way = ways.find(({ allWait, isBehindNat }) => allWait && !isBehindNat)
-  if (way === undefined) return []
-  const text = say`answers from ${way.served} leave ${thisHost}, but no client confirms them: a filter elsewhere, such as anti-spoofing, drops packets`
+export function judgeHalfOpen(paths: readonly ClientPath[] = []): Finding[] {
+  const path = paths.find(({ allWait, isBehindNat }) => allWait && !isBehindNat)
+  if (path === undefined) return []
+  const text = say`answers from ${path.served} leave ${thisHost}, but no client confirms them: a filter elsewhere, such as anti-spoofing, drops packets`
   const actions = [
     elsewhere(
       look('If other real servers report this too, run on the director', 'check_lvs_director --firewall'),
     ),
-    fix(`Otherwise allow the source ${way.served} on the switch port or in the hypervisor`),
+    fix(`Otherwise allow the source ${path.served} on the switch port or in the hypervisor`),
   ]
   return [
-    report('no-route-back', text, { case: 'behind this host', values: { address: way.served }, actions }),
+    report('no-route-back', text, { case: 'behind this host', values: { address: path.served }, actions }),
   ]
 }
 
 /** Behind NAT, the topic `gateway` judges the way back, unless a route drops the answers to a known client. */
-function isJudgedHere({ isBehindNat, isKnown, special, answer }: Way): boolean {
+function isJudgedHere({ isBehindNat, isKnown, special, answer }: ClientPath): boolean {
   return !isBehindNat || (isKnown && special !== undefined && !answer.ok)
 }
 
 /** Somebody has blocked a few clients from elsewhere: this is done on purpose. */
-function isBan({ answer, isNear, special, clients, all, isBehindNat, waitsFor }: Way): boolean {
+function isBan({ answer, isNear, special, clients, all, isBehindNat, waitsFor }: ClientPath): boolean {
   if (isBehindNat) return waitsFor !== undefined
   return !answer.ok && special !== undefined && !isNear && clients * 2 < Math.max(all, 4)
 }
 
 /** The kernel drops packets of the client before the service sees them. */
-function judgeArrival(way: Way): ClientLoss | undefined {
-  const { arrival, answer, link, served, vrf, rpFilter } = way
+function judgeArrival(path: ClientPath): ClientLoss | undefined {
+  const { arrival, answer, link, served, vrf, rpFilter } = path
   if (arrival === undefined || (arrival.ok && arrival.value.type === 'local')) return undefined
   if (vrf !== undefined)
     return {
@@ -88,18 +88,18 @@ function judgeArrival(way: Way): ClientLoss | undefined {
         ),
       ),
     }
-  if (rpFilter === undefined || !answer.ok || !leadsAway(way)) return undefined
+  if (rpFilter === undefined || !answer.ok || !leadsAway(path)) return undefined
   const { device } = answer.value
-  const removal = removeRoute(way)
+  const removal = removeRoute(path)
   return {
     rule: 'rp-filter',
     cause: `device ${device}`,
-    text: `${link} drops packets from ${nameClients(way)}: rp_filter is ${effective(rpFilter)}, and the way back leads to ${device}`,
+    text: `${link} drops packets from ${nameClients(path)}: rp_filter is ${effective(rpFilter)}, and the way back leads to ${device}`,
     action:
-      way.isNear && removal !== undefined
+      path.isNear && removal !== undefined
         ? keepNetwork(
             fix(
-              `Remove the route, because ${way.client} is in the network of ${quoteWord(link)}`,
+              `Remove the route, because ${path.client} is in the network of ${quoteWord(link)}`,
               cuttingRoute(removal),
             ),
           )
@@ -111,21 +111,21 @@ function judgeArrival(way: Way): ClientLoss | undefined {
  * The answer leaves by another interface than the one on which the packet has arrived. Containers of this host are clients
  * too: they are at the other interface, and when they have ended, nobody is.
  */
-function leadsAway(way: Way): boolean {
-  const { answer, link, isNear, waitsFor } = way
+function leadsAway(path: ClientPath): boolean {
+  const { answer, link, isNear, waitsFor } = path
   if (!answer.ok || answer.value.type === 'local' || answer.value.device === link) return false
-  return answer.value.gateway !== undefined || (isLost(way) && (isNear || waitsFor !== undefined))
+  return answer.value.gateway !== undefined || (isLost(path) && (isNear || waitsFor !== undefined))
 }
 
 /** Nobody receives the answer. */
-function isLost({ nextHop, isDead }: Way): boolean {
+function isLost({ nextHop, isDead }: ClientPath): boolean {
   return isDead === true || isUnanswered(nextHop)
 }
 
 /** The answers do not leave this host, or leave it for nowhere. */
-function judgeAnswer(way: Way): ClientLoss | undefined {
-  const { answer, client, served, link, nextHop, isDead, special } = way
-  const [rule, who] = ['no-route-back', nameClients(way)] as const
+function judgeAnswer(path: ClientPath): ClientLoss | undefined {
+  const { answer, client, served, link, nextHop, isDead, special } = path
+  const [rule, who] = ['no-route-back', nameClients(path)] as const
   const ip = ipFor(client)
   const find = look(
     'Find out which rule or route leads there',
@@ -146,7 +146,7 @@ function judgeAnswer(way: Way): ClientLoss | undefined {
   // The VIP has the prefix length of a network: judgeNetmasks() reports this.
   if (type === 'local') return undefined
   // Without the client that waits, nothing proves that the entry is wrong: many hosts ignore ping.
-  if (isPermanent(nextHop) && way.waitsFor !== undefined) {
+  if (isPermanent(nextHop) && path.waitsFor !== undefined) {
     const hop = gateway ?? client
     const text = `answers to ${who} get lost: the MAC address of ${hop} was entered by hand, and ${hop} does not answer`
     const command: string = neighbourRemoval(hop, device)
@@ -157,28 +157,28 @@ function judgeAnswer(way: Way): ClientLoss | undefined {
     )
     return { rule, cause: `permanent ${hop}`, text, action }
   }
-  const removal = removeRoute(way)
+  const removal = removeRoute(path)
   const action = removal === undefined ? find : keepNetwork(fix('Remove the route', removal))
-  if (way.isNear && way.waitsFor !== undefined && gateway !== undefined && !isLost(way)) {
+  if (path.isNear && path.waitsFor !== undefined && gateway !== undefined && !isLost(path)) {
     const text = `answers to ${who} leave through ${gateway}, although ${client} is in the network of ${link}, and do not arrive`
     return { rule, cause: `detour ${gateway}`, text, action }
   }
-  if (!isLost(way)) return undefined
+  if (!isLost(path)) return undefined
   if (gateway !== undefined && isDead !== true) {
     const text = `answers to ${who} leave through ${gateway}, but no host has this address`
     return { rule, cause: `gateway ${gateway}`, text, action }
   }
   // A client that does not answer any more is not this host's problem.
-  if (!leadsAway(way)) return undefined
+  if (!leadsAway(path)) return undefined
   const text = `answers to ${who} leave by ${device} instead of ${link}, and nobody receives them there`
   return { rule, cause: `device ${device}`, text, action }
 }
 
-function nameClients({ client, clients }: Way): string {
+function nameClients({ client, clients }: ClientPath): string {
   return clients > 1 ? `${client} and ${count(clients - 1, 'more client')}` : client
 }
 
-function removeRoute({ special, answer }: Way): string | undefined {
+function removeRoute({ special, answer }: ClientPath): string | undefined {
   if (special === undefined || !answer.ok) return undefined
   const { gateway, device } = answer.value
   return `${ipFor(special)} route del ${special}${gateway === undefined ? '' : ` via ${gateway}`} dev ${quoteWord(device)}`
