@@ -1,8 +1,8 @@
 import type { Probes } from '@lvs/checks/probe'
 import type { ClusterKey } from './collect/last-known.ts'
-import { openSightings } from './collect/sightings.ts'
+import { openOccurrences } from './collect/occurrences.ts'
 import type { Cluster } from './model/cluster.ts'
-import { continueFailovers } from './model/sightings/failovers.ts'
+import { continueFailovers } from './model/occurrences/failovers.ts'
 import { rememberSettings } from './remember-settings.ts'
 import type { Snapshot } from './wire/snapshot.ts'
 
@@ -16,7 +16,7 @@ export async function savePast(
   if (cluster.failure !== undefined) return snapshot
   const { began, ended, directors, sightings: list } = cluster
   const active: string[] = directors.flatMap(({ name, isActive }) => (isActive ? name : []))
-  const isSaved: boolean = await openSightings(snapshot.layout, key, probes).save({
+  const isSaved: boolean = await openOccurrences(snapshot.layout, key, probes).save({
     run: { began, ended, active },
     list,
     failovers: continueFailovers(snapshot, cluster),

@@ -22,8 +22,10 @@ export async function takeSnapshot(given: ClusterOptions, context: Context): Pro
     return (await import('./recall-certificates.ts')).recallCertificates(snapshot, options, context.probes)
   if (options.generated === undefined || snapshot.problem !== undefined) return snapshot
   const { checkGenerated } = await import('./collect/generated.ts')
-  const lapses = await checkGenerated(snapshot, options, context.probes)
-  return lapses.length === 0 ? snapshot : { ...snapshot, lapses: [...(snapshot.lapses ?? []), ...lapses] }
+  const collectionErrors = await checkGenerated(snapshot, options, context.probes)
+  return collectionErrors.length === 0
+    ? snapshot
+    : { ...snapshot, lapses: [...(snapshot.lapses ?? []), ...collectionErrors] }
 }
 
 /** Each service has its own downtimes, as they are now. */

@@ -1,5 +1,5 @@
 import type { Probes } from '../../lib/checks/probe/probes.ts'
-import { loadSightings, type SightingOptions } from '../../lib/cluster/collect/sightings.ts'
+import { loadOccurrences, type OccurrenceOptions } from '../../lib/cluster/collect/occurrences.ts'
 import { takeOver } from '../../lib/cluster/collect/take-over.ts'
 import { keepCluster } from '../../lib/cluster/model/cluster.ts'
 import { savePast } from '../../lib/cluster/save-past.ts'
@@ -12,10 +12,10 @@ import { defaultsOf } from '../../lib/plugin/options/parse.ts'
 export async function playRun(
   taken: Snapshot,
   probes: Probes,
-  given: Partial<SightingOptions> = {},
+  given: Partial<OccurrenceOptions> = {},
 ): Promise<Snapshot> {
   const options = { ...defaultsOf({ ...commonOptions, ...clusterOptions }), site: '/shop.yaml', ...given }
-  const earlier = takeOver(await loadSightings(taken.layout, options, probes), options, taken.began)
+  const earlier = takeOver(await loadOccurrences(taken.layout, options, probes), options, taken.began)
   const snapshot: Snapshot = { ...taken, ...earlier }
   return savePast(snapshot, keepCluster(snapshot), options, probes)
 }

@@ -10,9 +10,9 @@ import { agentCommands, agentWords } from '#site/options/agent-commands.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
 import type { Plan, PlanHost } from '#site/plan/plan.ts'
 import type { Report, View } from '#wire/answer.ts'
+import type { CollectionError } from '#wire/collection-error.ts'
 import { splitAnswers } from '#wire/envelope.ts'
 import { readStoredList } from '#wire/fields.ts'
-import type { Lapse } from '#wire/lapse.ts'
 import { splitOlderHint } from '#wire/older-hint.ts'
 import { hasRawOutputs, readAnswer } from '#wire/read-answer.ts'
 import { sectionsSchema } from '#wire/settings/schema.ts'
@@ -34,7 +34,7 @@ export interface Heard {
   readonly reports: readonly Report[]
   readonly view?: View
   /** Why it has no results. */
-  readonly lapse?: Lapse | undefined
+  readonly lapse?: CollectionError | undefined
 }
 
 export type Asking = Context & {
@@ -216,6 +216,12 @@ export async function askPort(
 
 function noteSilence(host: string, failure: Failure, { site }: Asking): Reply {
   const { text: reason, hint: actions } = failure
-  const lapse: Lapse = { kind: 'silent agent', host, transport: nameTransport(site), reason, actions }
-  return { reports: [], lapse, more: {}, failure }
+  const collectionError: CollectionError = {
+    kind: 'silent agent',
+    host,
+    transport: nameTransport(site),
+    reason,
+    actions,
+  }
+  return { reports: [], lapse: collectionError, more: {}, failure }
 }

@@ -16,7 +16,7 @@ import { listStates } from '#site/file/site-options.ts'
 import { listBoundPorts } from '#site/plan/local-calls.ts'
 import type { Plan } from '#site/plan/plan.ts'
 import type { Report } from '#wire/answer.ts'
-import type { Lapse } from '#wire/lapse.ts'
+import type { CollectionError } from '#wire/collection-error.ts'
 import type { AskedCluster, Asking } from './agents.ts'
 import { compareDirectors } from './compare-directors.ts'
 
@@ -24,7 +24,7 @@ import { compareDirectors } from './compare-directors.ts'
 export async function checkConfiguration(
   { directors, plan, asking }: AskedCluster,
   silentPeers: readonly DirectorSource[],
-): Promise<{ readonly reports: Report[]; readonly lapses: Lapse[] }> {
+): Promise<{ readonly reports: Report[]; readonly lapses: CollectionError[] }> {
   const { site, options, deadline } = asking
   const current = directors.filter(({ isCurrent }) => isCurrent)
   const absent = directors.flatMap(({ isCurrent, model }) => (isCurrent ? [] : model))
@@ -39,7 +39,7 @@ export async function checkConfiguration(
   }))
   // What only an unknown director has would seem to be gone.
   const isKnown = directors.every(each => each.description) || hasOnlyCopies(directors)
-  const lapses: (Lapse | undefined)[] = [
+  const collectionErrors: (CollectionError | undefined)[] = [
     ...directors.map(each => findUndescribed(each, asking)),
     ...silentPeers.map(each => describePeer(each, directors[0]?.name ?? '')),
     findIgnoredFile(current),
@@ -47,22 +47,22 @@ export async function checkConfiguration(
     isKnown ? findMismatch(plan) : undefined,
     options.site === undefined ? undefined : findUnmonitored(directors, site),
   ]
-  return { reports, lapses: lapses.filter(each => each !== undefined) }
+  return { reports, lapses: collectionErrors.filter(each => each !== undefined) }
 }
 
-function findUndescribed({ name: host, silence }: Director, { site }: Asking): Lapse | undefined {
+function findUndescribed({ name: host, silence }: Director, { site }: Asking): CollectionError | undefined {
   const usesSsh: boolean = site.transport === 'ssh'
   return silence && { kind: 'no description', host, isOld: silence.kind === 'malformed', usesSsh }
 }
 
-function describePeer({ given: { address = '' }, silence }: DirectorSource, host: string): Lapse {
+function describePeer({ given: { address = '' }, silence }: DirectorSource, host: string): CollectionError {
   return { kind: 'silent peer', host, peer: address, reason: silence?.text ?? '', actions: silence?.hint }
 }
 
 async function findOutdatedCopies(
   directors: readonly Director[],
   { probes, deadline, site }: Asking,
-): Promise<Lapse | undefined> {
+): Promise<CollectionError | undefined> {
   const found = await Promise.all(directors.map(each => findOutdated(each, probes, deadline)))
   const outdated = directors.flatMap(({ name, copy }, at) =>
     found[at] === undefined ? [] : { name, file: copy?.path ?? '', setting: found[at] },
@@ -74,7 +74,7 @@ async function findOutdatedCopies(
 }
 
 /** NRPE takes no arguments, so the path only has an effect when the director has its new commands. */
-function findIgnoredFile(directors: readonly Director[]): Lapse | undefined {
+function findIgnoredFile(directors: readonly Director[]): CollectionError | undefined {
   for (const { name: host, given, description: { file: read = '' } = {} } of directors)
     if (given.file && resolve(given.file) !== read)
       return { kind: 'ignored file', host, named: given.file, read }
@@ -82,7 +82,7 @@ function findIgnoredFile(directors: readonly Director[]): Lapse | undefined {
 }
 
 /** Something that clients may need comes first. It is more than a mistake in the site file. */
-function findMismatch({ mismatches }: Plan): Lapse | undefined {
+function findMismatch({ mismatches }: Plan): CollectionError | undefined {
   const lost = mismatches.flatMap(each => each.lost ?? [])
   if (lost.length > 0) {
     const vips = unique(lost.map(({ host }) => host))
@@ -98,7 +98,7 @@ function findMismatch({ mismatches }: Plan): Lapse | undefined {
 }
 
 /** A port that the directors serve on a VIP, although the site file lacks it. Somebody may have added it on only one of them. */
-function findUnmonitored(directors: readonly Director[], site: Site): Lapse | undefined {
+function findUnmonitored(directors: readonly Director[], site: Site): CollectionError | undefined {
   const current: Director[] = directors.filter(
     ({ isCurrent, description, age }) => isCurrent && description && age === undefined,
   )

@@ -4,7 +4,7 @@ import { quoteWords } from '@lvs/plugin/text'
 import { clusterFiles } from '#probe/stored-files.ts'
 import { compareGenerated } from '#site/options/monitored.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
-import type { Lapse } from '#wire/lapse.ts'
+import type { CollectionError } from '#wire/collection-error.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { nameInCache } from './last-known.ts'
 
@@ -13,7 +13,7 @@ export async function checkGenerated(
   { layout, sources = [] }: Snapshot,
   options: ClusterOptions,
   probes: Probes,
-): Promise<Lapse[]> {
+): Promise<CollectionError[]> {
   const { generated } = options
   // What only an unknown director has would seem to be gone.
   const isKnown = sources.every(each => each.description) || sources.every(each => each.copy)

@@ -5,10 +5,10 @@ import { formatEndpoint, groupAlike, parseAddress, type Replication } from '@lvs
 import type { DatabaseResult } from '@lvs/checks/facts'
 import { namesOf } from '#core/lists.ts'
 import { AddressIndex } from '#site/plan/address-index.ts'
+import { identifyReplica, isCurrent, isWaitingReplica } from '#wire/occurrence-times.ts'
+import type { Occurrences } from '#wire/occurrences.ts'
 import { listPools, listPrograms } from '#wire/older-trees.ts'
 import type { Replica } from '#wire/replication.ts'
-import { identifyReplica, isCurrent, isWaitingReplica } from '#wire/sighting-times.ts'
-import type { Sightings } from '#wire/sightings.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 
 type Seen = Pick<Snapshot, 'layout' | 'reports' | 'views' | 'direct'>
@@ -17,10 +17,10 @@ type Named = Omit<Replica, 'service' | 'protocol'>
 /** Most servers do not show since when they have not replicated. So the monitoring host remembers that. */
 export function findReplicas(
   seen: Seen,
-  sightings: Sightings | undefined,
+  occurrences: Occurrences | undefined,
   now: number,
 ): Replica[] | undefined {
-  const earlier = sightings?.list.filter(each => each.kind === 'replica' && isCurrent(each, now))
+  const earlier = occurrences?.list.filter(each => each.kind === 'replica' && isCurrent(each, now))
   const replicas = listReplicas(seen).map((replica): Replica => {
     if (!isWaitingReplica(replica)) return replica
     const { first = now } = earlier?.find(({ subject }) => subject === identifyReplica(replica)) ?? {}

@@ -25,12 +25,12 @@ import type { Snapshot } from '#wire/snapshot.ts'
 import { ratePage } from '#wire/website-answers.ts'
 import type { AskedCluster, Asking } from './agents.ts'
 import { checkConfiguration } from './configuration.ts'
+import { loadOccurrences } from './occurrences.ts'
 import { listOrigins, toSource } from './origins.ts'
 import { findOwnOutage } from './own-router.ts'
 import { findPlannedHosts } from './planned-hosts.ts'
 import { findReplicas } from './replicas.ts'
 import { runPlan } from './run-plan.ts'
-import { loadSightings } from './sightings.ts'
 import { Survey, type Urgency } from './survey.ts'
 import { takeOver } from './take-over.ts'
 import { placeTrafficSettings } from './traffic-settings.ts'
@@ -97,7 +97,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
     const failoverStates = [...listStates(site, 'check_lvs_failover')]
     const traffic = placeTrafficSettings(site, gathered)
     const notes: string[] = [...plan.notes, ...traffic.notes]
-    const earlier = takeOver(await loadSightings(gathered.layout, given, context.probes), given, began)
+    const earlier = takeOver(await loadOccurrences(gathered.layout, given, context.probes), given, began)
     const snapshot = finish({
       ...gathered,
       reports: [...gathered.reports, ...compared],

@@ -1,8 +1,8 @@
 import type { Cluster } from '#model/cluster.ts'
 import { listRootUpsets } from '#model/evaluate/flapping.ts'
 import type { Fault } from '#model/fault.ts'
+import { isExplained, isTrace } from '#model/occurrences/troubles.ts'
 import { type Problem, problemsOf } from '#model/problem.ts'
-import { isExplained, isTrace } from '#model/sightings/troubles.ts'
 
 /** Each upset changes the roles twice. With its default threshold, the rule flapping accepts so many. */
 const usualUpsets: number = 2

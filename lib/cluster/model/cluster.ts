@@ -6,7 +6,7 @@ import type { Measured } from '@lvs/plugin/runner'
 import { toSiteKey } from '#site/file/service-key.ts'
 import type { Report } from '#wire/answer.ts'
 import type { Certificate } from '#wire/certificate.ts'
-import type { Sighting, Terms } from '#wire/sightings.ts'
+import type { Occurrence, Terms } from '#wire/occurrences.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { listCertificates, listWebsiteCertificates } from './certificates.ts'
 import { evaluate } from './evaluate/rules.ts'
@@ -17,10 +17,10 @@ import { joinByChange } from './group/shared/changes.ts'
 import { joinSharedCauses } from './group/shared/join.ts'
 import { joinSymptoms } from './group/shared/symptoms.ts'
 import { normalize } from './normalize/normalize.ts'
+import { continueOccurrences } from './occurrences/continue.ts'
 import type { Parts, Service } from './parts.ts'
 import { isBrief, type Problem } from './problem.ts'
 import { ClusterSettings } from './settings/settings.ts'
-import { continueSightings } from './sightings/continue.ts'
 import { addFollowers, makeSituation } from './situation.ts'
 import { findChosenState, weigh } from './weigh/weigh.ts'
 
@@ -56,7 +56,7 @@ export interface Cluster
   readonly results: readonly (Measured & Pick<Report, 'host' | 'check' | 'target' | 'protocol'>)[]
   readonly certificates: readonly Certificate[]
   /** When this run and the earlier ones have first and last seen each trouble. */
-  readonly sightings: readonly Sighting[]
+  readonly sightings: readonly Occurrence[]
   readonly terms: Terms | undefined
   readonly settings: ClusterSettings
   /** What the checks could not check. */
@@ -138,14 +138,14 @@ function buildCluster(taken: Snapshot, chosen: ReadonlyMap<string, State>): Clus
   )
   const grouped: Grouped = groupByCause(weighed, parts)
   const grace: number = snapshot.grace ?? usualGrace
-  const sightings: Sighting[] = continueSightings(taken, { ...facts, ...grouped, evaluated, grace })
+  const occurrences: Occurrence[] = continueOccurrences(taken, { ...facts, ...grouped, evaluated, grace })
   return {
     ...parts,
     ...{ began, ended, skipped, isOnlyConfiguration, isLate, preferences, accepted, naming, notes },
     age,
     isStarved: snapshot.isStarved,
     hasNoStore: snapshot.hasNoStore,
-    sightings,
+    sightings: occurrences,
     terms: snapshot.sightings?.terms,
     observer: snapshot.observer,
     usedPools: snapshot.usedPools,
@@ -157,7 +157,7 @@ function buildCluster(taken: Snapshot, chosen: ReadonlyMap<string, State>): Clus
     ...grouped,
     results: rateResults(facts, evaluated),
     certificates,
-    settings: new ClusterSettings(snapshot, parts, certificates, sightings),
+    settings: new ClusterSettings(snapshot, parts, certificates, occurrences),
     gaps: reports.flatMap(({ host, check, unchecked = [] }) =>
       unchecked.map(gap => ({ ...gap, host, check })),
     ),

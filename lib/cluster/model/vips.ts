@@ -1,13 +1,13 @@
 import { unique } from '@lvs/checks/core'
 import { namesOf } from '#core/lists.ts'
 import type { View } from '#wire/answer.ts'
-import { listSightings, type Sighting } from '#wire/floating.ts'
+import { listOccurrences, type Occurrence } from '#wire/floating.ts'
 import type { Layout } from '#wire/layout.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { observeUp } from './hosts.ts'
 import { Observation, type Parts, type Vip } from './parts.ts'
 
-type Claim = Pick<Sighting, 'host' | 'instance' | 'isHeld'>
+type Claim = Pick<Occurrence, 'host' | 'instance' | 'isHeld'>
 
 /** Returns the search for a VIP. That includes the floating addresses of the site file. */
 export function indexVips(snapshot: Snapshot): Parts['findVip'] {
@@ -58,7 +58,7 @@ function listClaims({ floating = [] }: Layout, ordered: readonly View[]): Map<st
     }
   }
   for (const each of floating) {
-    for (const { host, instance, isHeld } of listSightings(each, ordered)) {
+    for (const { host, instance, isHeld } of listOccurrences(each, ordered)) {
       if (isHeld === undefined) continue
       const held = isHeld || instance.role === 'MASTER' ? [each.address] : instance.held
       claims.getOrInsert(each.address, []).push({ host, instance: { ...instance, held }, isHeld })

@@ -2,7 +2,7 @@ import type { Instance, View } from './answer.ts'
 import type { FloatingAddress } from './layout.ts'
 
 /** What one director shows of a floating address. */
-export interface Sighting {
+export interface Occurrence {
   readonly host: string
   readonly instance: Instance
   /** undefined: its agent does not list its addresses. */
@@ -19,7 +19,7 @@ export function findInstance<Named extends { readonly name: string }>(
   return instances.length === 1 ? instances[0] : undefined
 }
 
-export function listSightings(floating: FloatingAddress, views: readonly View[]): Sighting[] {
+export function listOccurrences(floating: FloatingAddress, views: readonly View[]): Occurrence[] {
   return views.flatMap(({ host, instances = [], addresses }) => {
     const instance = findInstance(floating, instances)
     if (instance === undefined) return []
@@ -31,9 +31,9 @@ export function listSightings(floating: FloatingAddress, views: readonly View[])
 
 /** True unless exactly one director is MASTER, and holds the address. */
 export function isUnsettled(floating: FloatingAddress, views: readonly View[]): boolean {
-  const known = listSightings(floating, views).filter(({ isHeld }) => isHeld !== undefined)
+  const known = listOccurrences(floating, views).filter(({ isHeld }) => isHeld !== undefined)
   const holders = known.filter(({ isHeld }) => isHeld)
-  const isWrong = ({ instance: { role }, isHeld }: Sighting) =>
+  const isWrong = ({ instance: { role }, isHeld }: Occurrence) =>
     role !== 'unknown' && (role === 'MASTER') !== isHeld
   return known.length > 0 && (holders.length !== 1 || known.some(isWrong))
 }

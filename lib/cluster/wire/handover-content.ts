@@ -5,11 +5,11 @@ import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
 import { names } from './fields.ts'
 import { maxMemoryBytes } from './memory.ts'
-import { sightingsSchema } from './sightings.ts'
+import { occurrencesSchema } from './occurrences.ts'
 import { storedAnswersSchema } from './websites.ts'
 
 const contentSchema = z.object({
-  sightings: sightingsSchema.shape.list,
+  sightings: occurrencesSchema.shape.list,
   /** Of the websites that fail. */
   answers: storedAnswersSchema,
   usedPools: names,

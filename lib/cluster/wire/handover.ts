@@ -5,7 +5,7 @@ import { clusterLimits } from '#core/limits.ts'
 import type { Finding } from '#rules/findings.ts'
 import type { HandoverContent } from './handover-content.ts'
 import { maxMemoryBytes } from './memory.ts'
-import type { Question, Sightings } from './sightings.ts'
+import type { Occurrences, Question } from './occurrences.ts'
 
 export const handoverLabel: string = 'for the next node: '
 
@@ -36,9 +36,9 @@ interface Asking {
 }
 
 /** Whether these sightings continue the last result of the service. That is always so on a single node. */
-export function hasTakenOver(sightings: Sightings | undefined, { about, handover }: Asking): boolean {
+export function hasTakenOver(occurrences: Occurrences | undefined, { about, handover }: Asking): boolean {
   if (!handover || about === undefined) return true
-  return handover.term !== undefined && handover.term === sightings?.terms?.[about]
+  return handover.term !== undefined && handover.term === occurrences?.terms?.[about]
 }
 
 export function addHandover(finding: Finding, handover: Handover | null | undefined): Finding {

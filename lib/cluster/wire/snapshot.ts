@@ -2,13 +2,13 @@ import { configurationSchema, type TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
 import { problemSchema, reportSchema, viewSchema } from './answer.ts'
 import { type Certificate, certificateEnd } from './certificate.ts'
+import { collectionErrorSchema } from './collection-error.ts'
 import { descriptionSchema } from './description/description.ts'
 import { actions, flag, name, names, port, rule, seconds, states, text, time } from './fields.ts'
-import { lapseSchema } from './lapse.ts'
 import { layoutSchema } from './layout.ts'
+import { occurrenceSchema, occurrencesSchema } from './occurrences.ts'
 import { databaseSchema, replicaSchema } from './replication.ts'
 import { pastSchema } from './settings/schema.ts'
-import { sightingSchema, sightingsSchema } from './sightings.ts'
 import { serverTrafficSchema, trafficSettingSchema } from './traffic.ts'
 import { websitesSchema } from './websites.ts'
 
@@ -91,7 +91,7 @@ export const snapshotSchema = z.object({
   ended: time,
   reports: z.array(reportSchema),
   /** Before 0.12.0, they were among the reports. */
-  lapses: z.array(lapseSchema).optional(),
+  lapses: z.array(collectionErrorSchema).optional(),
   /** One for each host that has answered. */
   views: z.array(viewSchema),
   /** What the directors answer if they get the request to a VIP themselves. */
@@ -128,13 +128,13 @@ export const snapshotSchema = z.object({
   /** The limits for traffic in the site file. */
   trafficSettings: z.array(trafficSettingSchema).optional(),
   /** What earlier runs have seen. The model adds this run. */
-  sightings: sightingsSchema.optional(),
+  sightings: occurrencesSchema.optional(),
   /** The sightings could not be loaded or saved, so no mail may wait for a later run. */
   hasNoStore: flag,
   /** Runs with the same observer have the same rights on the hosts. It begins with `service` or `person`. */
   observer: name.optional(),
   /** 0.12.0 has these two instead of sightings. The JSON of `status` derives them from the sightings. */
-  spells: z.array(sightingSchema).max(1_000).optional(),
+  spells: z.array(occurrenceSchema).max(1_000).optional(),
   outages: z.array(z.object({ service: name, pool: name.optional(), isOfPage: flag, seconds })).optional(),
   /** The changes of settings that earlier looks have seen. */
   past: pastSchema.optional(),

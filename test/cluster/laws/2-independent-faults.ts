@@ -5,7 +5,7 @@ import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import type { Dice } from './support/dice.ts'
 import type { Law, Trial } from './support/law.ts'
 import { isAlarm, Output, readMail } from './support/output.ts'
-import { addLapse, addProblem, findReport, makeProblem, replaceKey } from './support/snapshots.ts'
+import { addCollectionError, addProblem, findReport, makeProblem, replaceKey } from './support/snapshots.ts'
 
 export const independentFaults: Law = {
   title: '2: a fault hides nothing that is independent of it',
@@ -63,8 +63,14 @@ function weaken(snapshot: Snapshot): Snapshot {
 function* addFaults(snapshot: Snapshot, dice: Dice): Generator<[fault: string, changed: Snapshot]> {
   const { layout, reports } = snapshot
   const command: string = 'lvs-checks objects nagios'
-  yield ['outdated objects', addLapse(snapshot, { kind: 'outdated objects', added: [], removed: 1, command })]
-  yield ['a full store', addLapse(snapshot, { kind: 'no store', reason: 'no space left on device' })]
+  yield [
+    'outdated objects',
+    addCollectionError(snapshot, { kind: 'outdated objects', added: [], removed: 1, command }),
+  ]
+  yield [
+    'a full store',
+    addCollectionError(snapshot, { kind: 'no store', reason: 'no space left on device' }),
+  ]
 
   const lints: Report[] = layout.directors.flatMap(
     ({ name }) => findReport(snapshot, name, 'check_keepalived_config') ?? [],

@@ -3,12 +3,12 @@
 import { randomBytes } from 'node:crypto'
 import { expect, test } from 'vitest'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
-import type { SightingOptions } from '../../../lib/cluster/collect/sightings.ts'
+import type { OccurrenceOptions } from '../../../lib/cluster/collect/occurrences.ts'
 import { clusterLimits } from '../../../lib/cluster/core/limits.ts'
 import { judgeOverload } from '../../../lib/cluster/report/pager/hold.ts'
 import { handoverLine, packHandover } from '../../../lib/cluster/wire/handover.ts'
 import { unpackHandover } from '../../../lib/cluster/wire/handover-content.ts'
-import type { Question } from '../../../lib/cluster/wire/sightings.ts'
+import type { Question } from '../../../lib/cluster/wire/occurrences.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { state } from '../../../lib/plugin/result/finding.ts'
 import { deafProbes, makeStore } from '../../support/probes.ts'
@@ -51,7 +51,11 @@ class Zone {
   }
 
   /** Another service of the cluster takes a look. */
-  look({ probes, login }: Node, taken: Snapshot, options: Partial<SightingOptions> = {}): Promise<Snapshot> {
+  look(
+    { probes, login }: Node,
+    taken: Snapshot,
+    options: Partial<OccurrenceOptions> = {},
+  ): Promise<Snapshot> {
     this.#now += 60_000
     return playRun({ ...taken, began: this.#now - 2_000, ended: this.#now }, probes, {
       shared: { seconds: 70, isNew: true },
@@ -135,9 +139,9 @@ test('a damaged line hands nothing over', () => {
 
 test('a large cluster keeps the beginning of each list', () => {
   const usedPools: string[] = Array.from({ length: 5_000 }, () => randomBytes(16).toString('hex'))
-  const sightings = [{ kind: 'outage', subject: 'TCP 192.0.2.10:80', first: 1, last: 2 }] as const
-  const packed: string = packHandover({ sightings, answers: [], usedPools })
+  const occurrences = [{ kind: 'outage', subject: 'TCP 192.0.2.10:80', first: 1, last: 2 }] as const
+  const packed: string = packHandover({ sightings: occurrences, answers: [], usedPools })
   const content = unpackHandover(packed)
   expect(packed.length).toBeLessThanOrEqual(clusterLimits.handover)
-  expect([content.sightings, content.usedPools[100]]).toEqual([sightings, usedPools[100]])
+  expect([content.sightings, content.usedPools[100]]).toEqual([occurrences, usedPools[100]])
 })

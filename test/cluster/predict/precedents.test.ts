@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
-import { continueFailovers } from '../../../lib/cluster/model/sightings/failovers.ts'
+import { continueFailovers } from '../../../lib/cluster/model/occurrences/failovers.ts'
 import { writeSavedSnapshot } from '../../../lib/cluster/wire/saved-snapshot.ts'
 import { packSettings } from '../../../lib/cluster/wire/settings/pack.ts'
 import type { Section } from '../../../lib/cluster/wire/settings/schema.ts'

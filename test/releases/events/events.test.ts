@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import type { SightingOptions } from '../../../lib/cluster/collect/sightings.ts'
+import type { OccurrenceOptions } from '../../../lib/cluster/collect/occurrences.ts'
 import { handoverLine } from '../../../lib/cluster/wire/handover.ts'
 import { writeSavedSnapshot } from '../../../lib/cluster/wire/saved-snapshot.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
@@ -12,7 +12,7 @@ import { deafProbes, makeStore } from '../../support/probes.ts'
 import { listReleasesSince } from '../fixtures.ts'
 import { type EventName, locateEvent, type RecordedEvent } from './scene.ts'
 
-function playNext({ files, next }: RecordedEvent, options?: Partial<SightingOptions>): Promise<Snapshot> {
+function playNext({ files, next }: RecordedEvent, options?: Partial<OccurrenceOptions>): Promise<Snapshot> {
   return playRun(
     openSnapshot(next),
     { ...deafProbes, store: makeStore(new Map(Object.entries(files))) },

@@ -23,8 +23,8 @@ import { excuseMissingProgram } from '../../../lib/checks/vip-conflict/requests/
 import { addLoaded, openOwnSettings } from '../../../lib/cluster/agent/settings/section.ts'
 import { followConnections } from '../../../lib/cluster/balancers/ipvs/traffic.ts'
 import { check } from '../../../lib/cluster/checks/lvs-cluster.ts'
+import { loadOccurrences } from '../../../lib/cluster/collect/occurrences.ts'
 import { findReplicas } from '../../../lib/cluster/collect/replicas.ts'
-import { loadSightings } from '../../../lib/cluster/collect/sightings.ts'
 import { timeSlowServers } from '../../../lib/cluster/collect/slow-servers.ts'
 import { Survey } from '../../../lib/cluster/collect/survey.ts'
 import { callAgent } from '../../../lib/cluster/collect/transport.ts'
@@ -253,7 +253,7 @@ describe.each(listReleasesSince('0.13.0'))('an agent of %s', release => {
 describe.each(releasesWithHosts)('the store of a monitoring host of %s', release => {
   test('knows how long a replica has been waiting', async () => {
     const host = openHost(release, 'monitor')
-    const { sightings } = await loadSightings(host.look.layout, host.options, host.probes)
+    const { sightings } = await loadOccurrences(host.look.layout, host.options, host.probes)
     const [replica] = findReplicas(host.look, sightings, host.deadline.today()) ?? []
     expect(replica?.seconds).toBeGreaterThanOrEqual(10)
   })

@@ -21,7 +21,7 @@ import { runStatus } from '../../../lib/cluster/commands/status/command.ts'
 import { runWhatIf } from '../../../lib/cluster/commands/what-if/command.ts'
 import { recordSnapshot } from '../../../lib/cluster/history.ts'
 import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
-import { listEarlierSightings } from '../../../lib/cluster/model/sightings/outages.ts'
+import { listEarlierOccurrences } from '../../../lib/cluster/model/occurrences/outages.ts'
 import { recallCertificates } from '../../../lib/cluster/recall-certificates.ts'
 import { runCheck } from '../../../lib/cluster/registry.ts'
 import { addOwnPast } from '../../../lib/cluster/remember-settings.ts'
@@ -301,7 +301,7 @@ describe.each(releasesWith('director/door'))('the past that %s has stored', rele
       expect(makeCluster(snapshot).sightings, run).toContainEqual(
         expect.objectContaining({ kind: 'fault', after: expect.any(Number) }),
       )
-      expect(listEarlierSightings(snapshot, 'outage'), run).toHaveLength(2)
+      expect(listEarlierOccurrences(snapshot, 'outage'), run).toHaveLength(2)
       expect(Number(snapshot.sightings?.run?.ended) < time).toBe(run === 'first')
     }
     expect(await recallUsedPools(next, readOptions(), probes)).toEqual(['web'])

@@ -103,11 +103,11 @@ function selectUsed(servers: readonly ServerEntries[]): ServerEntries[] {
 
 /** Of the connections that have begun or ended between the readings. A server that was just added has no older ones. */
 function listFates({ endpoint, isNat }: ServerEntries, glimpses: readonly Glimpse[]): Fate[] {
-  const sightings = glimpses.flatMap(({ seconds, pool }, at) => {
+  const occurrences = glimpses.flatMap(({ seconds, pool }, at) => {
     const entries = pool.servers.find(each => each.endpoint === endpoint)?.entries ?? []
     return entries.map(entry => ({ entry, seconds, at }))
   })
-  return [...Map.groupBy(sightings, ({ entry }) => entry.id).values()].flatMap((own): Fate | [] => {
+  return [...Map.groupBy(occurrences, ({ entry }) => entry.id).values()].flatMap((own): Fate | [] => {
     const open = own.filter(({ entry }) => entry.state === 'ESTABLISHED')
     const end = own.find(({ entry }) => hasEnded(entry))
     const [first] = own

@@ -6,9 +6,9 @@ import { report } from '#rules/cluster.ts'
 import { writeCommandLine } from '#site/options/command-line.ts'
 import type { Facts } from '../facts.ts'
 import { toProblem } from '../normalize/findings.ts'
+import { type Failing, isOnlyForTraffic, listFailing, minMisses } from '../occurrences/sources.ts'
 import type { Service } from '../parts.ts'
 import { listVipsOf, type Problem } from '../problem.ts'
-import { type Failing, isOnlyForTraffic, listFailing, minMisses } from '../sightings/sources.ts'
 import { findLimits } from '../traffic.ts'
 
 /** Each host has at most one problem. */

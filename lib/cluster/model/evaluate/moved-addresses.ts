@@ -4,7 +4,7 @@ import { joinWords, type Phrase, say } from '@lvs/plugin/text'
 import { report } from '#rules/cluster.ts'
 import { findLinks, hasTrait } from '#rules/rule-index.ts'
 import type { Report, SentProblem, View } from '#wire/answer.ts'
-import { listSightings, type Sighting } from '#wire/floating.ts'
+import { listOccurrences, type Occurrence } from '#wire/floating.ts'
 import type { FloatingAddress } from '#wire/layout.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import type { Facts } from '../facts.ts'
@@ -32,12 +32,12 @@ function judgeFloating(floating: FloatingAddress, facts: Facts): Problem[] {
   const { address, bound } = floating
   const { isCertain } = facts.findVip(address)
   const views: View[] = orderViews(facts.snapshot)
-  const sightings = listSightings(floating, views)
-  const select = (test: (each: Sighting) => boolean) => sightings.filter(test).map(({ host }) => host)
+  const occurrences = listOccurrences(floating, views)
+  const select = (test: (each: Occurrence) => boolean) => occurrences.filter(test).map(({ host }) => host)
   const masters = select(({ instance }) => instance.role === 'MASTER')
   const [having, lacking] = [select(each => each.isBound === true), select(each => each.isBound === false)]
   const [master] = masters
-  const instance = sightings[0]?.instance
+  const instance = occurrences[0]?.instance
   if (instance === undefined) return []
   const named = `the floating address ${address}`
   const about = { vips: [address], instances: [instance.name] }
@@ -92,7 +92,10 @@ function judgeFloating(floating: FloatingAddress, facts: Facts): Problem[] {
     ].map(elsewhere)
     return misplaced(wrong[0] ?? holder, text, { variant: 'doubled', clients: 'unknown', actions })
   }
-  if (wrong.length === 0 || sightings.some(each => each.host === holder && each.instance.role === 'unknown'))
+  if (
+    wrong.length === 0 ||
+    occurrences.some(each => each.host === holder && each.instance.role === 'unknown')
+  )
     return []
   if (master === undefined) {
     const actions = fitToDirectors(

@@ -1,4 +1,4 @@
-import type { Sighting } from '#wire/sightings.ts'
+import type { Occurrence } from '#wire/occurrences.ts'
 import type { Parts } from '../parts.ts'
 import type { ClusterSettings } from '../settings/settings.ts'
 import type { Grouped } from './group.ts'
@@ -7,6 +7,6 @@ import type { Grouped } from './group.ts'
 export interface Context extends Parts, Grouped {
   readonly began: number
   readonly ended: number
-  readonly sightings: readonly Sighting[]
+  readonly sightings: readonly Occurrence[]
   readonly settings: ClusterSettings
 }

@@ -1,7 +1,7 @@
 /** An agent takes itself for the holder of an address that it has. That is wrong if all directors have the address, or none. */
 
 import type { LocalService, View } from '#wire/answer.ts'
-import { listSightings } from '#wire/floating.ts'
+import { listOccurrences } from '#wire/floating.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 
 /** A FloatingRole is the true role of one director, for one service on such an address. */
@@ -23,7 +23,7 @@ export function listFloatingRoles({ layout, views }: Snapshot): FloatingRole[] {
     const { address: vip, bound } = floating
     if (bound === 'master') return []
     const services = layout.services.filter(each => each.vip === vip && each.scheduler === undefined)
-    return listSightings(floating, views).flatMap(({ host, instance, isHeld }) => {
+    return listOccurrences(floating, views).flatMap(({ host, instance, isHeld }) => {
       if (isHeld === undefined) return []
       const sockets: readonly LocalService[] = views.find(view => view.host === host)?.services ?? []
       return services.map(({ key, port }) => ({

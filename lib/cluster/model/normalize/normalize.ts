@@ -12,9 +12,9 @@ import { findLeaderships } from '../leaderships.ts'
 import type { Parts } from '../parts.ts'
 import { listGateways, makeServices } from '../services.ts'
 import { indexVips } from '../vips.ts'
+import { readCollectionErrors } from './collection-errors.ts'
 import { readFindings } from './findings.ts'
 import { applyRoles, type FloatingRole, listFloatingRoles } from './floating-roles.ts'
-import { readLapses } from './lapses.ts'
 import { findDuplicateHost, makeFailedSnapshot, readLayout } from './layout.ts'
 import { listResults } from './out-of-reach.ts'
 
@@ -38,7 +38,10 @@ function readSnapshot(taken: Snapshot, roles: readonly FloatingRole[]): Snapshot
     ...taken,
     layout: readLayout(taken),
     views: taken.views.map(each => applyRoles(each, roles)),
-    reports: [...taken.reports.filter(each => !isOfAlias(each)).map(upgradeReport), ...readLapses(taken)],
+    reports: [
+      ...taken.reports.filter(each => !isOfAlias(each)).map(upgradeReport),
+      ...readCollectionErrors(taken),
+    ],
   }
   return { ...snapshot, reports: listResults(snapshot) }
 }

@@ -7,15 +7,15 @@ import { namesOf } from '#core/lists.ts'
 import { markTime, wordOfSetting } from '#core/setting-values.ts'
 import { compareSettings, type Identities } from '#parsers/settings/compare.ts'
 import type { Certificate } from '#wire/certificate.ts'
+import type { Occurrence } from '#wire/occurrences.ts'
 import { updateName } from '#wire/settings/names.ts'
 import { type Change, packSettings, type SectionDifference, Unpacker } from '#wire/settings/pack.ts'
 import type { GoodSnapshot, HostPast, Section } from '#wire/settings/schema.ts'
-import type { Sighting } from '#wire/sightings.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { listInstanceVips } from '../filtered-adverts.ts'
+import { identifyProblem } from '../occurrences/troubles.ts'
 import type { Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
-import { identifyProblem } from '../sightings/troubles.ts'
 import { isRuleOfDocker, withoutDerived } from './derived.ts'
 import { type Interfaces, pairInterfaces, renameInterfaces } from './interfaces.ts'
 
@@ -70,12 +70,12 @@ export class ClusterSettings {
     { views, past }: Snapshot,
     parts: Parts,
     certificates: readonly Certificate[],
-    sightings: readonly Sighting[],
+    occurrences: readonly Occurrence[],
   ) {
     this.#sent = new Map(views.flatMap(({ host, settings }) => (settings?.length ? [[host, settings]] : [])))
     this.#pasts = new Map(past?.hosts.map(each => [each.host, each]))
     this.#goodLooks = new Map(
-      sightings
+      occurrences
         .filter(({ kind }) => kind === 'problem')
         .map(({ subject, before, active = [] }) => [
           subject,

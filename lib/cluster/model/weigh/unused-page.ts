@@ -1,14 +1,14 @@
 /** The checks ask for the start page, but an API may never have had one. */
 
 import { hasTrait } from '#rules/rule-index.ts'
-import { isCurrent } from '#wire/sighting-times.ts'
-import type { Sighting } from '#wire/sightings.ts'
+import { isCurrent } from '#wire/occurrence-times.ts'
+import type { Occurrence } from '#wire/occurrences.ts'
 import type { Visit } from '#wire/websites.ts'
 import type { Entry } from '../evidence/evidence.ts'
 import type { Facts } from '../facts.ts'
+import { identifyPage, identifyProblem } from '../occurrences/troubles.ts'
 import type { Service } from '../parts.ts'
 import { isOfWebsite, type Problem } from '../problem.ts'
-import { identifyPage, identifyProblem } from '../sightings/troubles.ts'
 
 /** Many real clients outweigh our failed request, but only if their log would show the same error. Returns their entry. */
 export function findServedClients(problem: Problem, facts: Facts): Entry | undefined {
@@ -30,7 +30,7 @@ export function findServedClients(problem: Problem, facts: Facts): Entry | undef
   const isComplete: boolean = entries.every(
     ({ result, reason }) => result === 'works' || reason === 'no visitors',
   )
-  const earlier: Sighting | undefined = findSighting('unused page', identifyPage(problem), facts)
+  const earlier: Occurrence | undefined = findOccurrence('unused page', identifyPage(problem), facts)
   if (records.length === 0 || (earlier === undefined && hasWorkedBefore(problem, facts))) return undefined
   if (isComplete && !served.includes(undefined)) return served[0]
   // The same failure does not become an outage because the visitors sleep.
@@ -44,7 +44,11 @@ export function findServedClients(problem: Problem, facts: Facts): Entry | undef
   )
 }
 
-function findSighting(kind: Sighting['kind'], subject: string, { snapshot }: Facts): Sighting | undefined {
+function findOccurrence(
+  kind: Occurrence['kind'],
+  subject: string,
+  { snapshot }: Facts,
+): Occurrence | undefined {
   return snapshot.sightings?.list.find(
     each => each.kind === kind && each.subject === subject && isCurrent(each, snapshot.ended),
   )
@@ -53,7 +57,7 @@ function findSighting(kind: Sighting['kind'], subject: string, { snapshot }: Fac
 /** A service stores no answers. But if an earlier run lacked this problem, its page has worked. */
 function hasWorkedBefore(problem: Problem, facts: Facts): boolean {
   if (isOfWebsite(problem) || facts.snapshot.sightings?.run === undefined) return false
-  const own: Sighting | undefined = findSighting('problem', identifyProblem(problem), facts)
+  const own: Occurrence | undefined = findOccurrence('problem', identifyProblem(problem), facts)
   return own === undefined || own.before !== undefined
 }
 

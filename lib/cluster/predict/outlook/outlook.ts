@@ -26,7 +26,7 @@ const ofTracker: readonly (ReasonId | undefined)[] = [
   'finds itself',
 ]
 
-interface Sighting {
+interface Occurrence {
   readonly concern: Concern
   readonly prediction: Prediction
   readonly isPlanned: boolean
@@ -37,7 +37,7 @@ export function makeOutlook(
   predictions: readonly Prediction[],
   isPlanned: (concern: Concern) => boolean = () => false,
 ): Outlook {
-  const sightings = predictions.flatMap(prediction =>
+  const occurrences = predictions.flatMap(prediction =>
     prediction.concerns.map(concern => ({ concern, prediction, isPlanned: isPlanned(concern) })),
   )
   // The present state is not a failure.
@@ -49,7 +49,7 @@ export function makeOutlook(
   const gaps = predictions.flatMap(({ vips }) =>
     vips.flatMap(each => (each.doubt ? [] : (findGap(each)?.most ?? []))),
   )
-  const worstFirst = sightings.toSorted(orderBy(each => severity(each.concern.state)))
+  const worstFirst = occurrences.toSorted(orderBy(each => severity(each.concern.state)))
   return {
     failures: played.length,
     unsafe: countFailures(['WARNING', 'CRITICAL']),
@@ -67,7 +67,7 @@ export function keyOf({ rule, about, values = {} }: Concern): string {
 }
 
 /** Sightings with the same result are one weakness. A dead standby spoils several failures, each in another way. */
-function identify({ concern, isPlanned }: Sighting): string {
+function identify({ concern, isPlanned }: Occurrence): string {
   const { state, isByDesign, values: { director, reason, outcome, quorum } = {} } = concern
   const kind = state === 'OK' || isByDesign ? 'advice' : state === 'UNKNOWN' ? 'doubt' : 'problem'
   const isOfDirector = director !== undefined && !ofTracker.includes(reason)
@@ -78,10 +78,10 @@ function identify({ concern, isPlanned }: Sighting): string {
   ])
 }
 
-function join(sightings: NonEmpty<Sighting>): Weakness {
-  const [first] = sightings
-  const conditions = unique(sightings.map(({ prediction }) => prediction.condition))
-  const about = joinAbout(unique(sightings.map(({ concern }) => concern.about)))
+function join(occurrences: NonEmpty<Occurrence>): Weakness {
+  const [first] = occurrences
+  const conditions = unique(occurrences.map(({ prediction }) => prediction.condition))
+  const about = joinAbout(unique(occurrences.map(({ concern }) => concern.about)))
   return {
     ...first.concern,
     // A test compares the ids of all concerns with the rules.
@@ -89,7 +89,7 @@ function join(sightings: NonEmpty<Sighting>): Weakness {
     conditions: conditions.slice(0, maxConditions),
     failures: conditions.length,
     about: { ...about, host: about.host ?? first.prediction.question.host },
-    keys: unique(sightings.map(({ concern }) => keyOf(concern))),
+    keys: unique(occurrences.map(({ concern }) => keyOf(concern))),
     isPlanned: first.isPlanned || undefined,
   }
 }

@@ -2,8 +2,8 @@
 
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
+import { listLostServers } from '#model/occurrences/troubles.ts'
 import { isOfWebsite, type Problem } from '#model/problem.ts'
-import { listLostServers } from '#model/sightings/troubles.ts'
 import { hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
 import type { Levels } from '#wire/levels.ts'
 

@@ -4,7 +4,7 @@ import type { Cluster } from '#model/cluster.ts'
 import type { Finding } from '#rules/findings.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
 import { addHandover, packHandover } from '#wire/handover.ts'
-import type { Question, Sighting } from '#wire/sightings.ts'
+import type { Occurrence, Question } from '#wire/occurrences.ts'
 import { identifyVisit, makeBadTest } from '#wire/website-answers.ts'
 import type { Visit, WebsiteAnswer } from '#wire/websites.ts'
 
@@ -26,7 +26,7 @@ export function handOver(finding: Finding, cluster: Cluster, { about, handover }
 }
 
 /** The two questions run on different nodes. So each only carries its own sightings, and never replaces those of the other. */
-function isNeeded({ kind, alarms, after }: Sighting, about: Question): boolean {
+function isNeeded({ kind, alarms, after }: Occurrence, about: Question): boolean {
   switch (kind) {
     case 'alarm':
     case 'outage':

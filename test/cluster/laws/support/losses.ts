@@ -6,7 +6,7 @@ import { undescribed } from '../../../../lib/cluster/site/file/directors.ts'
 import type { Report, TrackerState, View } from '../../../../lib/cluster/wire/answer.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import {
-  addLapse,
+  addCollectionError,
   changeReport,
   changeView,
   findReport,
@@ -53,7 +53,8 @@ function* loseOnHost(snapshot: Snapshot, { host, instances = [], services }: Vie
     yield {
       kind: 'silent agent',
       subject: host,
-      apply: () => addLapse(silent, { kind: 'silent agent', host, transport: 'ssh', reason: silence }),
+      apply: () =>
+        addCollectionError(silent, { kind: 'silent agent', host, transport: 'ssh', reason: silence }),
     }
 
   // The problems of a host may come from the sources below, and would vanish with them.
@@ -119,7 +120,7 @@ function* loseDescriptions(snapshot: Snapshot): Generator<Loss> {
   for (const [at, { name: host, configId, description }] of sources.entries()) {
     if (description === undefined || sources.length === 1) continue
     const apply = (): Snapshot => ({
-      ...addLapse(snapshot, { kind: 'no description', host, isOld: false, usesSsh: true }),
+      ...addCollectionError(snapshot, { kind: 'no description', host, isOld: false, usesSsh: true }),
       reports: reports.filter(each => !each.peer || ![each.host, each.peer].includes(host)),
       sources: sources.with(at, {
         name: host,

@@ -1,7 +1,7 @@
 /** Reads and changes raw snapshots. */
 
 import type { Report, SentProblem, View } from '../../../../lib/cluster/wire/answer.ts'
-import type { Lapse } from '../../../../lib/cluster/wire/lapse.ts'
+import type { CollectionError } from '../../../../lib/cluster/wire/collection-error.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import { worst } from '../../../../lib/plugin/result/state.ts'
 
@@ -25,8 +25,8 @@ export function changeView(snapshot: Snapshot, host: string, change: Partial<Vie
   }
 }
 
-export function addLapse(snapshot: Snapshot, lapse: Lapse): Snapshot {
-  return { ...snapshot, lapses: [...(snapshot.lapses ?? []), lapse] }
+export function addCollectionError(snapshot: Snapshot, collectionError: CollectionError): Snapshot {
+  return { ...snapshot, lapses: [...(snapshot.lapses ?? []), collectionError] }
 }
 
 /** The monitoring host also checks each host from outside. The target of that report is an address of the host. */

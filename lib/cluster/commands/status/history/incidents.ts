@@ -15,7 +15,7 @@ import type { Change } from '#wire/settings/pack.ts'
 import { type History, readSnapshot } from './find.ts'
 
 /** A fault or a downtime, as one look shows it. */
-interface Sighting {
+interface Occurrence {
   /** The same as long as it lasts. */
   readonly key: string
   readonly state: State
@@ -26,7 +26,7 @@ interface Sighting {
 }
 
 /** Its state and its sentence are those of its worst look. Times are milliseconds since the epoch. */
-export interface Incident extends Sighting {
+export interface Incident extends Occurrence {
   readonly worstLook: number
   /** Its first look. */
   readonly start: number
@@ -83,20 +83,20 @@ export async function listEvents(history: History, now: number): Promise<(Incide
     const gap = before && findGap(before, period)
     if (before && gap) events.push({ gap, start: before.end, end: period.start })
     const known = gap ? new Map<string, never>() : open
-    const sightings = await listSightings(history, period)
+    const occurrences = await listOccurrences(history, period)
     const next: typeof open = new Map()
-    for (const sighting of sightings) {
-      if (next.has(sighting.key)) continue
-      const own = { ...sighting, worstLook: period.start }
+    for (const occurrence of occurrences) {
+      if (next.has(occurrence.key)) continue
+      const own = { ...occurrence, worstLook: period.start }
       const mayBeOlder = before === undefined || gap !== undefined
       const { at = events.length, incident: earlier = { ...own, start: period.start, mayBeOlder } } =
-        known.get(sighting.key) ?? {}
+        known.get(occurrence.key) ?? {}
       const isWorse = severity(own.state) < severity(earlier.state)
       const incident: Incident = { ...earlier, ...(isWorse && own), lastSeen: period.end, outcome: 'unknown' }
       events[at] = incident
-      next.set(sighting.key, { at, incident })
+      next.set(occurrence.key, { at, incident })
     }
-    const hasNew = sightings.some(
+    const hasNew = occurrences.some(
       ({ key, isPlanned, rule }) => !known.has(key) && (rule !== undefined || !isPlanned),
     )
     if (!gap) close({ outcome: hasNew ? 'replaced' : 'ended', end: period.start }, next)
@@ -107,7 +107,7 @@ export async function listEvents(history: History, now: number): Promise<(Incide
   return events
 }
 
-async function listSightings(history: History, period: Period): Promise<Sighting[]> {
+async function listOccurrences(history: History, period: Period): Promise<Occurrence[]> {
   if (period.state === 'OK') return []
   const snapshot = await readSnapshot(history, period, period.start)
   if (typeof snapshot === 'string') {
@@ -118,7 +118,7 @@ async function listSightings(history: History, period: Period): Promise<Sighting
   const { cluster, causes, planned, explain } = summarizeCluster(makeCluster(snapshot), false)
   return [
     ...cluster.planned.map(
-      (host): Sighting => ({
+      (host): Occurrence => ({
         key: host,
         state: 'OK',
         isPlanned: true,
@@ -127,11 +127,11 @@ async function listSightings(history: History, period: Period): Promise<Sighting
     ),
     ...[...causes, ...planned]
       .filter(each => !isAftermath(each, cluster))
-      .map(each => toSighting(each, explain(each).sentence)),
+      .map(each => toOccurrence(each, explain(each).sentence)),
   ]
 }
 
-function toSighting({ cause: { rule }, alike, state, isPlanned }: Fault, sentence: string): Sighting {
+function toOccurrence({ cause: { rule }, alike, state, isPlanned }: Fault, sentence: string): Occurrence {
   const about = aboutAll(alike.map(aboutOf))
   const subjects = [hostsOf(alike), about.realServers ?? about.backEnds ?? [], about.trackers ?? []].map(
     each => each.toSorted(),

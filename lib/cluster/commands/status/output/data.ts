@@ -11,7 +11,7 @@ import { publishDifference } from '#model/settings/words.ts'
 import { families } from '#report/metrics/families.ts'
 import { listClusterSamples } from '#report/metrics/samples.ts'
 import { measureCluster } from '#report/rates.ts'
-import { addOlderKeys } from '#wire/older-sightings.ts'
+import { addOlderKeys } from '#wire/older-occurrences.ts'
 import type { Status } from './status.ts'
 
 /** Everything as one JSON object. `facts` is enough to reach the same answer again. */

@@ -20,7 +20,7 @@ import {
 } from '@lvs/checks/balancers'
 import { findPoolTraffic, listJudged, showsStatus, type TrafficLimits } from '#balancers/traffic/judge.ts'
 import type { Verdict } from '#balancers/traffic/verdict.ts'
-import type { Alarm } from '#wire/sightings.ts'
+import type { Alarm } from '#wire/occurrences.ts'
 
 export interface AlarmVerdict extends Verdict {
   readonly isCritical: boolean

@@ -7,13 +7,13 @@ import { resentLimits } from '#balancers/traffic/thresholds.ts'
 import { describeWindow } from '#balancers/traffic/words.ts'
 import { clusterRules } from '#rules/cluster.ts'
 import type { View } from '#wire/answer.ts'
-import { measureSince } from '#wire/sighting-times.ts'
+import { measureSince } from '#wire/occurrence-times.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import type { Segments } from '#wire/traffic.ts'
 import type { Facts } from '../../facts.ts'
+import { listEarlierOccurrences } from '../../occurrences/outages.ts'
 import type { Parts } from '../../parts.ts'
 import type { Problem } from '../../problem.ts'
-import { listEarlierSightings } from '../../sightings/outages.ts'
 import { findLimits } from '../../traffic.ts'
 
 interface Loss {
@@ -70,7 +70,7 @@ function findCalmSeconds(snapshot: Snapshot): number {
   )
   return Math.min(
     ...failovers,
-    ...listEarlierSightings(snapshot, 'outage').map(({ last }) => measureSince(last, snapshot)),
+    ...listEarlierOccurrences(snapshot, 'outage').map(({ last }) => measureSince(last, snapshot)),
   )
 }
 

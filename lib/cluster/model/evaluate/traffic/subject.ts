@@ -5,11 +5,11 @@ import { shorten } from '@lvs/plugin/text'
 import { judgePool, judgeWhole, type TrafficLimits, type TrafficQuestion } from '#balancers/traffic/judge.ts'
 import { mayBeOwn, minSecondsForMail } from '#balancers/traffic/thresholds.ts'
 import type { Verdict } from '#balancers/traffic/verdict.ts'
-import { measureSince } from '#wire/sighting-times.ts'
-import type { Sighting } from '#wire/sightings.ts'
+import { measureSince } from '#wire/occurrence-times.ts'
+import type { Occurrence } from '#wire/occurrences.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
+import { isOutageOf, listEarlierOccurrences } from '../../occurrences/outages.ts'
 import type { OwnTree } from '../../parts.ts'
-import { isOutageOf, listEarlierSightings } from '../../sightings/outages.ts'
 import { findLimits } from '../../traffic.ts'
 import { type AlarmVerdict, continueAlarm } from './alarm.ts'
 
@@ -18,7 +18,7 @@ export interface TrafficFinding extends AlarmVerdict {
   /** The subject and the kind of harm. It is the same in each run, and on each director. */
   readonly id: string
   /** Of its open alarm. */
-  readonly sighting: Sighting | undefined
+  readonly sighting: Occurrence | undefined
   readonly hasPast: boolean
   readonly tree: OwnTree
   readonly pool: Pool | undefined
@@ -39,9 +39,9 @@ export interface TrafficSubject
 
 export interface EarlierRuns {
   readonly snapshot: Snapshot
-  readonly alarms: readonly Sighting[]
-  readonly outages: readonly Sighting[]
-  readonly downtimes: readonly Sighting[]
+  readonly alarms: readonly Occurrence[]
+  readonly outages: readonly Occurrence[]
+  readonly downtimes: readonly Occurrence[]
   /** The services whose alarm has lost its source. Another rule reports that. */
   readonly unseen: ReadonlySet<string>
 }
@@ -50,9 +50,9 @@ export function readEarlierRuns(snapshot: Snapshot, unseen: ReadonlySet<string>)
   return {
     snapshot,
     unseen,
-    alarms: listEarlierSightings(snapshot, 'alarm'),
-    outages: listEarlierSightings(snapshot, 'outage'),
-    downtimes: listEarlierSightings(snapshot, 'planned'),
+    alarms: listEarlierOccurrences(snapshot, 'alarm'),
+    outages: listEarlierOccurrences(snapshot, 'outage'),
+    downtimes: listEarlierOccurrences(snapshot, 'planned'),
   }
 }
 
@@ -71,11 +71,11 @@ function identify({ kind, tree, label }: TrafficSubject): string {
 }
 
 /** Whether an alarm is about the same kind of harm on one of the same services. */
-export function sharesClients({ alarm }: Sighting, { kind, services }: TrafficSubject): boolean {
+export function sharesClients({ alarm }: Occurrence, { kind, services }: TrafficSubject): boolean {
   return alarm?.kind === kind && alarm.services.some(key => services.includes(key))
 }
 
-export function findOpenAlarm(subject: TrafficSubject, { alarms }: EarlierRuns): Sighting | undefined {
+export function findOpenAlarm(subject: TrafficSubject, { alarms }: EarlierRuns): Occurrence | undefined {
   return alarms.find(
     each => each.after === undefined && sharesClients(each, subject) && each.subject === identify(subject),
   )
@@ -84,9 +84,9 @@ export function findOpenAlarm(subject: TrafficSubject, { alarms }: EarlierRuns):
 export function judgeSubject(subject: TrafficSubject, runs: EarlierRuns): TrafficFinding | undefined {
   const { kind, tree, pool, websites, services, names, traffic = [] } = subject
   const { snapshot } = runs
-  const sighting: Sighting | undefined = findOpenAlarm(subject, runs)
+  const occurrence: Occurrence | undefined = findOpenAlarm(subject, runs)
   const all: readonly Traffic[] = pool ? [pool, ...pool.servers].flatMap(each => each.traffic ?? []) : traffic
-  if (all.length === 0 && sighting === undefined) return undefined
+  if (all.length === 0 && occurrence === undefined) return undefined
   const limits: TrafficLimits | undefined = findLimits(snapshot.trafficSettings, names, services)
   if (limits === undefined || isExcused(names, services, snapshot)) return undefined
   const ask = (repairs: readonly number[]): Verdict | undefined => {
@@ -102,12 +102,12 @@ export function judgeSubject(subject: TrafficSubject, runs: EarlierRuns): Traffi
   // One page that has failed is not an outage. It only explains the failures that our own requests may have caused.
   const fresh =
     first && failedPages.length > 0 && mayBeOwn(first.harm) ? ask([...repairs, ...failedPages]) : first
-  const verdict = continueAlarm(sighting?.alarm, fresh, { pool, traffic, limits }, snapshot.ended)
+  const verdict = continueAlarm(occurrence?.alarm, fresh, { pool, traffic, limits }, snapshot.ended)
   if (verdict === undefined || (verdict.held && services.some(key => runs.unseen.has(key)))) return undefined
   // A short burst needs no proof of its end.
   if (verdict.harm.lasted < minSecondsForMail && verdict.harm.lastSeen >= presentSeconds) return undefined
   const hasPast: boolean = all.some(each => each.source === verdict.source && each.past !== undefined)
-  return { ...verdict, tree, pool, websites, services, id: identify(subject), sighting, hasPast }
+  return { ...verdict, tree, pool, websites, services, id: identify(subject), sighting: occurrence, hasPast }
 }
 
 /** Returns the times up to which the requests are explained: by an outage, a downtime, or an alarm that has ended. */

@@ -4,8 +4,8 @@ import { isPaused, locateDefect, type Pool, type Server } from '@lvs/checks/bala
 import { unique } from '@lvs/checks/core'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { Fault, Manner } from '../../fault.ts'
+import { identifyProblem } from '../../occurrences/troubles.ts'
 import { hostsOf, type Problem } from '../../problem.ts'
-import { identifyProblem } from '../../sightings/troubles.ts'
 import type { Context } from '../context.ts'
 
 /** A Period contains the moment in which something has begun. */

@@ -1,15 +1,15 @@
 /** Counters and logs keep the failures of an outage after its repair. So the monitoring host remembers when it has last seen one. */
 
 import { hasServer, type Pool } from '@lvs/checks/balancers'
-import { readOlderSightings } from '#wire/older-sightings.ts'
+import { isCurrent } from '#wire/occurrence-times.ts'
+import type { Occurrence, Seen } from '#wire/occurrences.ts'
+import { readOlderOccurrences } from '#wire/older-occurrences.ts'
 import { listPools } from '#wire/older-trees.ts'
-import { isCurrent } from '#wire/sighting-times.ts'
-import type { Seen, Sighting } from '#wire/sightings.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 
 /** Returns what earlier runs have seen. */
-export function listEarlierSightings(snapshot: Snapshot, kind: Sighting['kind']): Sighting[] {
-  return (snapshot.sightings?.list ?? readOlderSightings(snapshot)).filter(
+export function listEarlierOccurrences(snapshot: Snapshot, kind: Occurrence['kind']): Occurrence[] {
+  return (snapshot.sightings?.list ?? readOlderOccurrences(snapshot)).filter(
     each => each.kind === kind && isCurrent(each, snapshot.ended),
   )
 }

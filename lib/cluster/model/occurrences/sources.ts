@@ -4,8 +4,8 @@ import { maxRunIntervalSeconds, type TrafficSource } from '@lvs/checks/balancers
 import { orderBy, unique } from '@lvs/checks/core'
 import { shorten } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
-import { isCurrent } from '#wire/sighting-times.ts'
-import type { Sighting } from '#wire/sightings.ts'
+import { isCurrent } from '#wire/occurrence-times.ts'
+import type { Occurrence } from '#wire/occurrences.ts'
 import type { HostSource } from '../evidence/evidence.ts'
 import type { Facts } from '../facts.ts'
 import type { Fault } from '../fault.ts'
@@ -19,7 +19,7 @@ export const minMisses: number = 3
 export interface Failing {
   readonly source: HostSource
   /** Its `misses` include this run. */
-  readonly sighting: Sighting
+  readonly sighting: Occurrence
   /** A downtime explains the failure, or another rule reports it. */
   readonly isExcused: boolean
 }
@@ -31,7 +31,7 @@ export function listFailing(facts: Facts): Failing[] {
   const reported = new Map(evidence.sources.map(each => [identifySource(each), each]))
   const reporting = new Set(evidence.sources.flatMap(each => (each.hasOwnAlarm ? [] : each.host)))
   const withoutDoor: string[] = findings.flatMap(({ rule, host }) => (rule === 'door-failed' ? host : []))
-  const isBorrowed = (each: Sighting): boolean =>
+  const isBorrowed = (each: Occurrence): boolean =>
     !isService(observer) && isService(each.observer) && each.after !== undefined
   return (sightings?.list ?? []).flatMap(earlier => {
     const { kind, host = '', misses = 0, after = ended, alarms } = earlier
@@ -59,7 +59,7 @@ function isService(observer: string | undefined): boolean {
 
 /** A log that has left the configuration is only lost if requests have no readable log since then. */
 function findSuccessor(
-  { host, subject: name, last, after }: Sighting,
+  { host, subject: name, last, after }: Occurrence,
   { snapshot, evidence }: Facts,
 ): HostSource | undefined {
   const isRecent: boolean = after !== undefined || snapshot.ended - last < maxRunIntervalSeconds * 1000
@@ -76,21 +76,21 @@ function assumeStillLost({
   subject,
   needsRequests,
   misses = 0,
-}: Sighting): HostSource | undefined {
+}: Occurrence): HostSource | undefined {
   if (!needsRequests || misses < minMisses) return undefined
   return { host, name: subject, isReadable: false, needsRequests, reason: 'it still shows no request' }
 }
 
 /** Returns the sightings of all sources after this run. Those of other observers stay as they are. */
-export function continueSources(facts: Facts, faults: readonly Fault[]): Sighting[] {
+export function continueSources(facts: Facts, faults: readonly Fault[]): Occurrence[] {
   const { sightings, observer, ended: now } = facts.snapshot
   const hosts = new Set(namesOf([...facts.directors, ...facts.realServers]))
-  const earlier: Sighting[] = (sightings?.list ?? []).filter(({ kind }) => kind === 'source')
+  const earlier: Occurrence[] = (sightings?.list ?? []).filter(({ kind }) => kind === 'source')
   const { mine = [], others = [] } = Object.groupBy(earlier, each =>
     each.observer === observer ? 'mine' : 'others',
   )
   // A clock that is set back must not make a source unknown.
-  const isKept = (each: Sighting): boolean => isCurrent(each, Math.max(now, each.last))
+  const isKept = (each: Occurrence): boolean => isCurrent(each, Math.max(now, each.last))
   const own = new Map(
     mine.filter(each => hosts.has(each.host ?? '') && isKept(each)).map(each => [identify(each), each]),
   )
@@ -163,6 +163,6 @@ function identifySource(source: HostSource): string {
   return identify({ host: source.host, subject: toSubject(source) })
 }
 
-function identify({ host, subject }: Pick<Sighting, 'host' | 'subject'>): string {
+function identify({ host, subject }: Pick<Occurrence, 'host' | 'subject'>): string {
   return `${host} ${subject}`
 }

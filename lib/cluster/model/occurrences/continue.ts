@@ -3,9 +3,9 @@
 import { groupAlike, uniqueBy } from '@lvs/checks/core'
 import { shorten } from '@lvs/plugin/text'
 import { clusterLimits } from '#core/limits.ts'
-import { readOlderSightings } from '#wire/older-sightings.ts'
-import { identifyReplica, identifySighting, isCurrent, isWaitingReplica } from '#wire/sighting-times.ts'
-import type { Seen, Sighting } from '#wire/sightings.ts'
+import { identifyOccurrence, identifyReplica, isCurrent, isWaitingReplica } from '#wire/occurrence-times.ts'
+import type { Occurrence, Seen } from '#wire/occurrences.ts'
+import { readOlderOccurrences } from '#wire/older-occurrences.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import type { Facts } from '../facts.ts'
 import type { Fault } from '../fault.ts'
@@ -22,24 +22,24 @@ interface Present extends Facts {
   readonly grace: number
 }
 
-export function continueSightings(snapshot: Snapshot, cluster: Present): Sighting[] {
+export function continueOccurrences(snapshot: Snapshot, cluster: Present): Occurrence[] {
   const { sightings, began, ended: now } = snapshot
-  if (sightings === undefined) return readOlderSightings(snapshot)
+  if (sightings === undefined) return readOlderOccurrences(snapshot)
   const { run, list } = sightings
-  const present = new Map(listSeen(snapshot, cluster).map(each => [identifySighting(each), each]))
-  const isKept = (each: Sighting): boolean => isCurrent(each, now, gracePeriods * cluster.grace * 1000)
-  const known: Sighting[] = list
+  const present = new Map(listSeen(snapshot, cluster).map(each => [identifyOccurrence(each), each]))
+  const isKept = (each: Occurrence): boolean => isCurrent(each, now, gracePeriods * cluster.grace * 1000)
+  const known: Occurrence[] = list
     .filter(each => each.kind !== 'source' && each.kind !== 'alarm' && isKept(each))
     .map(each => {
       const isUnknown: boolean = each.kind === 'replica' && snapshot.replicas === undefined
       if (each.after !== undefined || isUnknown) return each
-      return present.delete(identifySighting(each)) ? { ...each, last: now } : { ...each, after: now }
+      return present.delete(identifyOccurrence(each)) ? { ...each, last: now } : { ...each, after: now }
     })
   // A fault may show in another way from run to run. So a problem continues one of its family that has just ended.
   const ended = new Map(
     known.filter(each => each.kind === 'problem' && each.after === now).map(each => [findFamily(each), each]),
   )
-  const begun = [...present.values()].map((each): Sighting => {
+  const begun = [...present.values()].map((each): Occurrence => {
     if (each.kind !== 'problem') return { ...each, before: run?.ended ?? began, first: now, last: now }
     const { before, active, first } = ended.get(findFamily(each)) ?? {
       before: run?.ended,
@@ -48,7 +48,7 @@ export function continueSightings(snapshot: Snapshot, cluster: Present): Sightin
     }
     return { ...each, before, active, first, last: now }
   })
-  const all: Sighting[] = [
+  const all: Occurrence[] = [
     ...withoutRepeats([...known.filter(isKept), ...begun, ...continueAlarms(cluster, cluster.evaluated)]),
     ...continueSources(cluster, cluster.faults),
   ]
@@ -57,11 +57,11 @@ export function continueSightings(snapshot: Snapshot, cluster: Present): Sightin
 }
 
 /** Some kinds stay for days, but only their last end counts. */
-function withoutRepeats(all: readonly Sighting[]): Sighting[] {
-  const isRepair = ({ kind, after }: Sighting): boolean =>
+function withoutRepeats(all: readonly Occurrence[]): Occurrence[] {
+  const isRepair = ({ kind, after }: Occurrence): boolean =>
     after !== undefined && (kind === 'outage' || kind === 'planned' || kind === 'alarm')
-  const repairs: Sighting[] = all.filter(isRepair).sort((one, other) => one.last - other.last)
-  const newest = uniqueBy(repairs, each => `${identifySighting(each)} ${each.alarm?.services}`)
+  const repairs: Occurrence[] = all.filter(isRepair).sort((one, other) => one.last - other.last)
+  const newest = uniqueBy(repairs, each => `${identifyOccurrence(each)} ${each.alarm?.services}`)
   return [...all.filter(each => !isRepair(each)), ...newest]
 }
 

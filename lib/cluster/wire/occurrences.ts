@@ -39,7 +39,7 @@ const alarmSchema = z.object({
 /** An Alarm is the last proof of harm to real clients. */
 export type Alarm = TypeOf<typeof alarmSchema>
 
-export const sightingSchema = z.object({
+export const occurrenceSchema = z.object({
   kind: z.enum(kinds),
   subject: name,
   /** The run before it, its first and its last run, and the run after it. */
@@ -62,21 +62,21 @@ export const sightingSchema = z.object({
   alarm: lenient(alarmSchema),
 })
 /** A Sighting stands for runs in a row that have seen the same thing. */
-export type Sighting = TypeOf<typeof sightingSchema>
+export type Occurrence = TypeOf<typeof occurrenceSchema>
 
 /** Seen is the part of a sighting that one run knows. */
-export type Seen = Omit<Sighting, 'before' | 'first' | 'last' | 'after'>
+export type Seen = Omit<Occurrence, 'before' | 'first' | 'last' | 'after'>
 
 /** For each question, when this store has last taken it over from another node. */
 const termsSchema = z.object({ clients: time.optional(), redundancy: time.optional() })
 export type Terms = TypeOf<typeof termsSchema>
 export type Question = keyof Terms
 
-export const sightingsSchema = z.object({
+export const occurrencesSchema = z.object({
   /** The run that has saved them. */
   run: z.object({ began: time, ended: time, active: names }).optional(),
-  list: z.array(sightingSchema).max(kinds.length * clusterLimits.sightings),
+  list: z.array(occurrenceSchema).max(kinds.length * clusterLimits.sightings),
   failovers: lenient(failoversSchema),
   terms: termsSchema.optional(),
 })
-export type Sightings = TypeOf<typeof sightingsSchema>
+export type Occurrences = TypeOf<typeof occurrencesSchema>

@@ -2,15 +2,15 @@
 
 import { maxPastSeconds } from '@lvs/checks/balancers'
 import { clusterFiles } from '#probe/stored-files.ts'
+import type { Occurrence, Seen } from './occurrences.ts'
 import type { Replica } from './replication.ts'
-import type { Seen, Sighting } from './sightings.ts'
 import type { Snapshot } from './snapshot.ts'
 
 const minuteMs: number = 60_000
 
 /** @param minKeptMs a trouble that has ended counts at least so long */
 export function isCurrent(
-  { kind, first, last, after }: Sighting,
+  { kind, first, last, after }: Occurrence,
   now: number,
   minKeptMs: number = 0,
 ): boolean {
@@ -43,7 +43,7 @@ export function isWaitingReplica({ state }: Replica): boolean {
   return state === 'interrupted' || state === 'starting'
 }
 
-export function identifySighting({ kind, subject, pool, isOfPage, host, observer }: Seen): string {
+export function identifyOccurrence({ kind, subject, pool, isOfPage, host, observer }: Seen): string {
   return `${kind} ${subject} ${pool} ${isOfPage} ${host} ${observer}`
 }
 

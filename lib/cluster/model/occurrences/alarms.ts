@@ -3,16 +3,16 @@
 import { showsStatus } from '#balancers/traffic/judge.ts'
 import { mayBeOwn } from '#balancers/traffic/thresholds.ts'
 import { clusterLimits } from '#core/limits.ts'
-import type { Alarm, Seen, Sighting } from '#wire/sightings.ts'
+import type { Alarm, Occurrence, Seen } from '#wire/occurrences.ts'
 import { listUnseenServices } from '../evaluate/lost-sources.ts'
 import type { TrafficFinding } from '../evaluate/traffic/subject.ts'
 import type { Facts } from '../facts.ts'
 import { isBrief, type Problem } from '../problem.ts'
 import { listActiveTrees } from '../traffic.ts'
-import { isOutageOf, listEarlierSightings, listPresentOutages } from './outages.ts'
+import { isOutageOf, listEarlierOccurrences, listPresentOutages } from './outages.ts'
 
 /** Returns the open and the ended alarms after this run. */
-export function continueAlarms(facts: Facts, evaluated: readonly Problem[]): Sighting[] {
+export function continueAlarms(facts: Facts, evaluated: readonly Problem[]): Occurrence[] {
   const { snapshot } = facts
   const { ended: now } = snapshot
   const outages: Seen[] = listPresentOutages(snapshot)
@@ -26,7 +26,7 @@ export function continueAlarms(facts: Facts, evaluated: readonly Problem[]): Sig
   const open = findings
     .filter(each => each.sighting !== undefined || (canProveRepair(each) && !isOfOutage(each)))
     .map(
-      (each): Sighting => ({
+      (each): Occurrence => ({
         kind: 'alarm',
         subject: each.id,
         first: each.sighting?.first ?? now,
@@ -35,14 +35,14 @@ export function continueAlarms(facts: Facts, evaluated: readonly Problem[]): Sig
       }),
     )
   const continued = new Set(findings.map(({ sighting }) => sighting))
-  const others: Sighting[] = listEarlierSightings(snapshot, 'alarm').filter(each => !continued.has(each))
+  const others: Occurrence[] = listEarlierOccurrences(snapshot, 'alarm').filter(each => !continued.has(each))
   const shown = new Set(
     listActiveTrees(facts).flatMap(({ pools, websites }) =>
       [...pools, ...websites].flatMap(each => each.services),
     ),
   )
   const hidden = new Set([...down, ...listUnseenServices(facts)])
-  const isJudged = ({ alarm }: Sighting): boolean =>
+  const isJudged = ({ alarm }: Occurrence): boolean =>
     alarm?.services.some(key => shown.has(key) && !hidden.has(key)) === true
   return [
     ...open,

@@ -6,39 +6,39 @@ import * as z from 'zod'
 import { clusterFiles } from '#probe/stored-files.ts'
 import { type ClusterOptions, isService, type StatusOptions } from '#site/options/options.ts'
 import { flag, name, time } from '#wire/fields.ts'
-import { readOnsets, readOutage } from '#wire/older-sightings.ts'
+import { type Occurrence, type Occurrences, occurrenceSchema, occurrencesSchema } from '#wire/occurrences.ts'
+import { readOnsets, readOutage } from '#wire/older-occurrences.ts'
 import { goodSnapshotSchema, onsetsSchema } from '#wire/settings/schema.ts'
-import { type Sighting, type Sightings, sightingSchema, sightingsSchema } from '#wire/sightings.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { type ClusterKey, openOfCluster } from './last-known.ts'
 
 type Layout = Snapshot['layout']
 
-export function openSightings(layout: Layout, key: ClusterKey, probes: Storing): StoredFile<Sightings> {
-  return openOfCluster<Sightings>(
+export function openOccurrences(layout: Layout, key: ClusterKey, probes: Storing): StoredFile<Occurrences> {
+  return openOfCluster<Occurrences>(
     clusterFiles.sightings,
     [key, listMembers(layout, key)],
     probes,
-    sightingsSchema,
+    occurrencesSchema,
   )
 }
 
-export type SightingOptions = ClusterOptions &
+export type OccurrenceOptions = ClusterOptions &
   Partial<Pick<StatusOptions, 'forget-sources' | 'confirm-repair'>>
 
 export type Earlier = Pick<Snapshot, 'sightings' | 'hasNoStore' | 'observer'>
 
-export async function loadSightings(
+export async function loadOccurrences(
   layout: Layout,
-  options: SightingOptions,
+  options: OccurrenceOptions,
   probes: Storing,
 ): Promise<Earlier> {
   const observer: string = identifyObserver(options)
-  const file: StoredFile<Sightings> = openSightings(layout, options, probes)
-  const saved: Sightings | undefined = await file.load()
+  const file: StoredFile<Occurrences> = openOccurrences(layout, options, probes)
+  const saved: Occurrences | undefined = await file.load()
   if (file.failure !== undefined) return { observer, sightings: { list: [] }, hasNoStore: true }
   const { list, ...rest } = saved ?? (await loadOlder(layout, options, probes))
-  const kept: readonly Sighting[] = options['forget-sources'] ? forgetSources(list) : list
+  const kept: readonly Occurrence[] = options['forget-sources'] ? forgetSources(list) : list
   return {
     observer,
     sightings: { ...rest, list: options['confirm-repair'] ? kept.map(endAlarm) : kept },
@@ -46,14 +46,16 @@ export async function loadSightings(
 }
 
 /** Nothing could end an alarm whose source is gone. */
-function forgetSources(list: readonly Sighting[]): Sighting[] {
+function forgetSources(list: readonly Occurrence[]): Occurrence[] {
   const unseen = new Set(list.flatMap(({ after, alarms = [] }) => (after === undefined ? [] : alarms)))
   return list.filter(({ kind, alarm }) => kind !== 'source' && !alarm?.services.some(key => unseen.has(key)))
 }
 
 /** Harm after its last run opens a new one. */
-function endAlarm(sighting: Sighting): Sighting {
-  return sighting.kind === 'alarm' ? { ...sighting, after: sighting.after ?? sighting.last } : sighting
+function endAlarm(occurrence: Occurrence): Occurrence {
+  return occurrence.kind === 'alarm'
+    ? { ...occurrence, after: occurrence.after ?? occurrence.last }
+    : occurrence
 }
 
 /** The user and the login decide what an agent may read. */
@@ -67,14 +69,14 @@ function listMembers({ directors }: Layout, { site }: ClusterKey): (string | und
   return site === undefined ? directors.map(each => each.addresses[0]).sort() : []
 }
 
-async function loadOlder(layout: Layout, key: ClusterKey, probes: Storing): Promise<Sightings> {
+async function loadOlder(layout: Layout, key: ClusterKey, probes: Storing): Promise<Occurrences> {
   const byMembers = [key, listMembers(layout, key)] as const
   const byVip = [key, layout.vips.toSorted()[0]] as const
   const lastRun = goodSnapshotSchema.extend({ began: time, onsets: onsetsSchema })
   const outage = z.object({ service: name, pool: name.optional(), isOfPage: flag, time })
   const replica = z.object({ key: name, first: time, last: time })
   const [spells = [], run, outages = [], replicas = []] = await Promise.all([
-    openOfCluster(clusterFiles.spells, byMembers, probes, sightingSchema.array()).load(),
+    openOfCluster(clusterFiles.spells, byMembers, probes, occurrenceSchema.array()).load(),
     openOfCluster(clusterFiles.onsets, byMembers, probes, lastRun).load(),
     openOfCluster(clusterFiles.outages, byVip, probes, outage.array()).load(),
     openOfCluster(clusterFiles.replicas, byVip, probes, replica.array()).load(),
@@ -85,7 +87,7 @@ async function loadOlder(layout: Layout, key: ClusterKey, probes: Storing): Prom
       ...spells,
       ...(run ? readOnsets(run.onsets, run.time) : []),
       ...outages.map(each => readOutage(each, each.time)),
-      ...replicas.map(({ key: subject, ...times }): Sighting => ({ kind: 'replica', subject, ...times })),
+      ...replicas.map(({ key: subject, ...times }): Occurrence => ({ kind: 'replica', subject, ...times })),
     ],
   }
 }

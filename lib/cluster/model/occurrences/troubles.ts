@@ -2,11 +2,11 @@
 
 import { checksum, sumOf } from '@lvs/checks/core'
 import { hasTrait } from '#rules/rule-index.ts'
-import type { Seen, Sighting } from '#wire/sightings.ts'
+import type { Occurrence, Seen } from '#wire/occurrences.ts'
 import { doClientsNotice, type Problem } from '../problem.ts'
 
 interface Past {
-  readonly sightings: readonly Sighting[]
+  readonly sightings: readonly Occurrence[]
   readonly hasNoStore?: true | undefined
   readonly grace: number
   readonly ended: number
@@ -62,7 +62,7 @@ export function findFamily({ subject }: Seen): string | undefined {
 export function isInGrace(server: string, { sightings, hasNoStore, grace, ended }: Past): boolean {
   if (hasNoStore) return false
   const oldest: number = ended - gracePeriods * grace * 1000
-  const own: Sighting[] = sightings.filter(
+  const own: Occurrence[] = sightings.filter(
     ({ kind, subject }) => kind === 'lost server' && subject === server,
   )
   const lostMs: number = sumOf(own, ({ first, last, after = last }) =>

@@ -6,7 +6,7 @@ import { actions, amount, longText, name, names, text } from './fields.ts'
 
 const failure = { reason: text, actions: actions.optional() }
 
-export const lapseSchema = z.discriminatedUnion('kind', [
+export const collectionErrorSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('silent agent'), host: name, transport: name, ...failure }),
   /** The reason is in its source. `isOld`: its agent does not know the question. */
   z.object({ kind: z.literal('no description'), host: name, isOld: z.boolean(), usesSsh: z.boolean() }),
@@ -29,4 +29,4 @@ export const lapseSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('outdated objects'), added: names, removed: amount, command: longText }),
   z.object({ kind: z.literal('no store'), ...failure }),
 ])
-export type Lapse = TypeOf<typeof lapseSchema>
+export type CollectionError = TypeOf<typeof collectionErrorSchema>

@@ -6,66 +6,76 @@ import { report } from '#rules/cluster.ts'
 import type { Finding } from '#rules/findings.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { Report } from '#wire/answer.ts'
-import type { Lapse } from '#wire/lapse.ts'
+import type { CollectionError } from '#wire/collection-error.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 
-type Of<Kind extends Lapse['kind']> = Extract<Lapse, { readonly kind: Kind }>
+type Of<Kind extends CollectionError['kind']> = Extract<CollectionError, { readonly kind: Kind }>
 
-export function readLapses(snapshot: Snapshot): Report[] {
-  return (snapshot.lapses ?? []).flatMap((lapse): Report | [] => {
-    const finding: Finding | undefined = judgeLapse(lapse, snapshot)
-    const isOfHost = lapse.kind === 'silent agent' || lapse.kind === 'no description'
-    return finding === undefined ? [] : toOwnReport(isOfHost ? lapse.host : '', finding, snapshot.ended)
+export function readCollectionErrors(snapshot: Snapshot): Report[] {
+  return (snapshot.lapses ?? []).flatMap((collectionError): Report | [] => {
+    const finding: Finding | undefined = judgeCollectionError(collectionError, snapshot)
+    const isOfHost = collectionError.kind === 'silent agent' || collectionError.kind === 'no description'
+    return finding === undefined
+      ? []
+      : toOwnReport(isOfHost ? collectionError.host : '', finding, snapshot.ended)
   })
 }
 
-function judgeLapse(lapse: Lapse, snapshot: Snapshot): Finding | undefined {
-  switch (lapse.kind) {
+function judgeCollectionError(collectionError: CollectionError, snapshot: Snapshot): Finding | undefined {
+  switch (collectionError.kind) {
     case 'silent agent': {
-      const { transport, reason, actions } = lapse
+      const { transport, reason, actions } = collectionError
       const text = say`${transport} gets no results from ${thisHost}: ${reason}`
       return report('agent-silent', text, { values: { reason }, observed: { agentAnswers: false }, actions })
     }
     case 'no description':
-      return reportUndescribed(lapse, snapshot)
+      return reportUndescribed(collectionError, snapshot)
     case 'silent peer': {
-      const { host, peer, reason } = lapse
+      const { host, peer, reason } = collectionError
       const text: string = `${host} has the unicast peer ${peer}, which does not describe itself: ${reason}`
       const nameAll = elsewhere(fix('Name all directors', `lvs-checks status ${quoteWord(host)} OTHER`))
       return report('description-missing', text, {
         values: { reason, peer },
-        actions: lapse.actions ?? [nameAll],
+        actions: collectionError.actions ?? [nameAll],
       })
     }
     case 'outdated copies':
-      return reportCopies(lapse)
+      return reportCopies(collectionError)
     case 'ignored file': {
-      const { host, named, read } = lapse
+      const { host, named, read } = collectionError
       const text: string = `the site file names ${named} for ${host}, but its agent reads ${read}`
       const renew = fix(`Run lvs-checks objects nrpe again, and install the new file on ${host}`)
       return report('site-outdated', text, { actions: [renew] })
     }
     case 'lost entries': {
       const isOfTable = snapshot.sources?.some(({ description }) => description?.withoutKeepalived)
-      const text: string = `no director has ${joinWords(lapse.entries, 3)} in its ${isOfTable ? 'IPVS table' : 'keepalived.conf'}, although the site file does`
-      const actions = lapse.actions ?? [
+      const text: string = `no director has ${joinWords(collectionError.entries, 3)} in its ${isOfTable ? 'IPVS table' : 'keepalived.conf'}, although the site file does`
+      const actions = collectionError.actions ?? [
         fix('Restore the configuration of the directors'),
         orElse(fix('If the change was intended, remove the entry from the site file')),
       ]
-      return report('site-outdated', text, { about: { vips: lapse.vips }, actions, variant: 'lost' })
+      return report('site-outdated', text, {
+        about: { vips: collectionError.vips },
+        actions,
+        variant: 'lost',
+      })
     }
     case 'other mismatch':
-      return report('site-outdated', `the site file does not fit the directors: ${lapse.reason}`, {
-        actions: lapse.actions ?? [fix('Correct the site file')],
+      return report('site-outdated', `the site file does not fit the directors: ${collectionError.reason}`, {
+        actions: collectionError.actions ?? [fix('Correct the site file')],
       })
     case 'unmonitored ports':
-      return reportPorts(lapse)
+      return reportPorts(collectionError)
     case 'outdated objects':
-      return reportObjects(lapse, snapshot)
+      return reportObjects(collectionError, snapshot)
     case 'no store':
-      return report('cannot-store', `the monitoring host cannot store what it knows: ${lapse.reason}`, {
-        actions: lapse.actions,
-      })
+      return report(
+        'cannot-store',
+        `the monitoring host cannot store what it knows: ${collectionError.reason}`,
+        {
+          actions: collectionError.actions,
+        },
+      )
   }
 }
 

@@ -1,12 +1,12 @@
 /** 0.12.0 kept spells, onsets and outages apart, in its store and in its snapshots. */
 import { uniqueBy } from '@lvs/checks/core'
+import { identifyOccurrence, measureSince } from './occurrence-times.ts'
+import type { Occurrence } from './occurrences.ts'
 import type { SettingsPast } from './settings/schema.ts'
-import { identifySighting, measureSince } from './sighting-times.ts'
-import type { Sighting } from './sightings.ts'
 import type { Snapshot } from './snapshot.ts'
 
 /** The spells and the onsets of such a snapshot already include its own run. */
-export function readOlderSightings({ spells = [], past, outages = [], ended }: Snapshot): Sighting[] {
+export function readOlderOccurrences({ spells = [], past, outages = [], ended }: Snapshot): Occurrence[] {
   return [
     ...spells,
     ...readOnsets(past?.onsets ?? [], ended),
@@ -14,21 +14,21 @@ export function readOlderSightings({ spells = [], past, outages = [], ended }: S
   ]
 }
 
-const episodeKinds: readonly Sighting['kind'][] = ['lost server', 'absence', 'downtime', 'fault']
+const episodeKinds: readonly Occurrence['kind'][] = ['lost server', 'absence', 'downtime', 'fault']
 const maxOutageAgeMs: number = 600_000
 
 /**
  * Adds `spells`, `outages` and `past.onsets` to a snapshot, because 0.12.0 has released them in the JSON of `status`.
  * @param current the sightings that include the run of this snapshot
  */
-export function addOlderKeys(snapshot: Snapshot, current: readonly Sighting[]): Snapshot {
+export function addOlderKeys(snapshot: Snapshot, current: readonly Occurrence[]): Snapshot {
   const { sightings, past, ended, hasNoStore } = snapshot
   if (sightings === undefined || hasNoStore) return snapshot
   const episodes = current.filter(({ kind }) => episodeKinds.includes(kind))
   const earlier = sightings.list.filter(each => each.kind === 'outage' && ended - each.last < maxOutageAgeMs)
   const latest = uniqueBy(
     earlier.sort((one, other) => one.last - other.last),
-    identifySighting,
+    identifyOccurrence,
   )
   const outages = latest.map(({ subject: service, pool, isOfPage, last }) => ({
     service,
@@ -50,7 +50,7 @@ export function addOlderKeys(snapshot: Snapshot, current: readonly Sighting[]): 
   }
 }
 
-export function readOnsets(onsets: SettingsPast['onsets'], last: number): Sighting[] {
+export function readOnsets(onsets: SettingsPast['onsets'], last: number): Occurrence[] {
   return onsets.map(({ problem, before }) => ({
     kind: 'problem',
     subject: problem,
@@ -61,8 +61,8 @@ export function readOnsets(onsets: SettingsPast['onsets'], last: number): Sighti
   }))
 }
 
-type OlderOutage = Pick<Sighting, 'pool' | 'isOfPage'> & { readonly service: string }
+type OlderOutage = Pick<Occurrence, 'pool' | 'isOfPage'> & { readonly service: string }
 
-export function readOutage({ service, pool, isOfPage }: OlderOutage, last: number): Sighting {
+export function readOutage({ service, pool, isOfPage }: OlderOutage, last: number): Occurrence {
   return { kind: 'outage', subject: service, pool, isOfPage, first: last, last }
 }
