@@ -1,7 +1,7 @@
 /** Collects the evidence about the servers that new files add: from their agents, or else from the look. */
 
 import { parseAddress } from '@lvs/checks/core'
-import type { Asking } from './collect/agents.ts'
+import type { AgentContext } from './collect/agents.ts'
 import { askNewServer } from './collect/new-server.ts'
 import { nameTransport } from './collect/transport.ts'
 import type { Cluster } from './model/cluster.ts'
@@ -19,7 +19,7 @@ import type { Snapshot } from './wire/snapshot.ts'
 
 export interface EvidenceSources {
   /** Absent if no host may be asked. */
-  readonly asking?: Asking | undefined
+  readonly asking?: AgentContext | undefined
   readonly look?: Pick<Snapshot, 'reports' | 'views'> | undefined
   /** The names or addresses of the servers that the user has checked. */
   readonly confirmed?: readonly string[]

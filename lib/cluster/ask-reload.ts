@@ -9,7 +9,7 @@ import { quoteWord } from '@lvs/plugin/text'
 import { listMistakes } from './agent/describe/mistakes.ts'
 import type { Context } from './agent/run-check.ts'
 import { askNewServers, type EvidenceSources } from './ask-new-servers.ts'
-import type { Asking } from './collect/agents.ts'
+import type { AgentContext } from './collect/agents.ts'
 import { askDirector } from './collect/health-check.ts'
 import type { Cluster } from './model/cluster.ts'
 import type { Director } from './model/parts.ts'
@@ -118,7 +118,7 @@ function refuseProxyFile(path: string, { sources }: ConfigFiles): void {
 async function runHealthChecks(
   pending: Pending,
   cluster: Cluster,
-  asking: Asking | undefined,
+  asking: AgentContext | undefined,
 ): Promise<Health> {
   const trials: Trial[] = listTrials(pending)
   const alike = groupAlike(trials, ({ checker: { type, address, port, question, source, edition } }) =>
@@ -144,7 +144,7 @@ async function tryCheck(
   checker: KnownChecker,
   pending: Pending,
   cluster: Cluster,
-  asking: Asking | undefined,
+  asking: AgentContext | undefined,
 ): Promise<TrialResult> {
   const { type, address, question } = checker
   const unknown = (text: string): TrialResult => ({ kind: 'unknown', text })

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Values } from '../../lib/checks/core/values.ts'
 import { success } from '../../lib/checks/probe/outcome.ts'
-import type { Asking } from '../../lib/cluster/collect/agents.ts'
+import type { AgentContext } from '../../lib/cluster/collect/agents.ts'
 import { watchNeighbours } from '../../lib/cluster/collect/neighbours.ts'
 import { describeCluster } from '../../lib/cluster/site/plan/plan-layout.ts'
 import type { Past, Report, View } from '../../lib/cluster/wire/answer.ts'
@@ -77,7 +77,7 @@ describe('the neighbour entry of the monitoring host', () => {
       askAgain: async () =>
         asked.push(view.host) ? { reports: [], view: after.views[at] } : { reports: [] },
     }))
-    const asking = { probes: { command }, deadline: makeManualDeadline() } as unknown as Asking
+    const asking = { probes: { command }, deadline: makeManualDeadline() } as unknown as AgentContext
     const running = { areVipsWell: Promise.resolve(isWell), directors }
     return {
       look: { ...after, neighbours: await watchNeighbours(before.layout, running, () => undefined, asking) },

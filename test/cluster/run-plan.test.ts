@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { failure, success } from '../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../lib/checks/probe/probes.ts'
 import { parts } from '../../lib/checks/registry.ts'
-import { type Asking, askAgent } from '../../lib/cluster/collect/agents.ts'
+import { type AgentContext, askAgent } from '../../lib/cluster/collect/agents.ts'
 import { runPlan } from '../../lib/cluster/collect/run-plan.ts'
 import { emptySite } from '../../lib/cluster/site/file/site.ts'
 import { type ClusterOptions, clusterOptions } from '../../lib/cluster/site/options/options.ts'
@@ -19,7 +19,7 @@ import { sourceOf } from '../support/plan.ts'
 import { probesThatAnswer } from '../support/probes.ts'
 import { vrrpConfig } from '../support/vrrp.ts'
 
-function makeAsking(probes: Partial<Probes>, elapsed?: () => number): Asking {
+function makeAsking(probes: Partial<Probes>, elapsed?: () => number): AgentContext {
   return {
     checks: parts,
     probes: {

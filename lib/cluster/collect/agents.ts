@@ -37,7 +37,7 @@ export interface Heard {
   readonly lapse?: CollectionError | undefined
 }
 
-export type Asking = Context & {
+export type AgentContext = Context & {
   readonly site: Site
   readonly options: ClusterOptions
   /** It waits for the descriptions that come with the results. */
@@ -50,7 +50,7 @@ export type Asking = Context & {
 export interface AskedCluster {
   readonly directors: readonly Director[]
   readonly plan: Plan
-  readonly asking: Asking
+  readonly asking: AgentContext
 }
 
 interface Reply extends Heard {
@@ -65,7 +65,7 @@ interface Reply extends Heard {
  * whose answer would be too long. The rest then takes calls of its own.
  * @param turn a second look has another number
  */
-export async function askHost(agent: Agent, turn: number, asking: Asking): Promise<Heard> {
+export async function askHost(agent: Agent, turn: number, asking: AgentContext): Promise<Heard> {
   const { name, address, calls, localCall } = agent
   const isSsh = asking.site.transport === 'ssh'
   const director = asking.survey?.find(agent)
@@ -92,7 +92,7 @@ export async function askHost(agent: Agent, turn: number, asking: Asking): Promi
   return { reports: [...reports, ...own], view: view && { ...view, ...services }, lapse }
 }
 
-export async function askAgent(agent: Agent, asking: Asking): Promise<Reply> {
+export async function askAgent(agent: Agent, asking: AgentContext): Promise<Reply> {
   const { name: host, description, localCall } = agent
   const { deadline, options } = asking
   const asked = deadline.today()
@@ -148,7 +148,7 @@ async function askAboutServices(
   director: Remote,
   call: readonly string[],
   sent: string | undefined,
-  asking: Asking,
+  asking: AgentContext,
 ): Promise<Pick<Heard, 'reports'> & Pick<View, 'services' | 'programs' | 'whyNoServices'>> {
   const request = { command: agentCommands.services, words: (seconds: number) => agentWords([call], seconds) }
   const known = sent && readAnswer(sent)
@@ -185,7 +185,7 @@ const silentMs = { director: 10_000, other: 6_000 }
 async function giveUpIfSilent<Answer>(
   running: Promise<Outcome<Answer>>,
   agent: Agent,
-  asking: Asking,
+  asking: AgentContext,
 ): Promise<Outcome<Answer> | undefined> {
   const { deadline } = asking
   const until = deadline.elapsed() + (agent.kind === 'director' ? silentMs.director : silentMs.other)
@@ -203,7 +203,7 @@ async function giveUpIfSilent<Answer>(
 /** ssh has a time limit for its connection, but check_nrpe only one for the whole answer. So this needs a second connection. */
 export async function askPort(
   { name, address }: Remote,
-  { site, options, probes, deadline }: Asking,
+  { site, options, probes, deadline }: AgentContext,
 ): Promise<'silent' | 'answers' | undefined> {
   if (site.transport !== 'nrpe') return undefined
   const port: number = findOwnPort(name, site) ?? site.nrpe.port
@@ -214,7 +214,7 @@ export async function askPort(
   return reply.kind === 'timeout' && reply.connection === undefined ? 'silent' : undefined
 }
 
-function noteSilence(host: string, failure: Failure, { site }: Asking): Reply {
+function noteSilence(host: string, failure: Failure, { site }: AgentContext): Reply {
   const { text: reason, hint: actions } = failure
   const collectionError: CollectionError = {
     kind: 'silent agent',

@@ -17,7 +17,7 @@ import { listBoundPorts } from '#site/plan/local-calls.ts'
 import type { Plan } from '#site/plan/plan.ts'
 import type { Report } from '#wire/answer.ts'
 import type { CollectionError } from '#wire/collection-error.ts'
-import type { AskedCluster, Asking } from './agents.ts'
+import type { AgentContext, AskedCluster } from './agents.ts'
 import { compareDirectors } from './compare-directors.ts'
 
 /** Compares the descriptions of the directors with each other, with their copies, and with the site file. */
@@ -50,7 +50,10 @@ export async function checkConfiguration(
   return { reports, lapses: collectionErrors.filter(each => each !== undefined) }
 }
 
-function findUndescribed({ name: host, silence }: Director, { site }: Asking): CollectionError | undefined {
+function findUndescribed(
+  { name: host, silence }: Director,
+  { site }: AgentContext,
+): CollectionError | undefined {
   const usesSsh: boolean = site.transport === 'ssh'
   return silence && { kind: 'no description', host, isOld: silence.kind === 'malformed', usesSsh }
 }
@@ -61,7 +64,7 @@ function describePeer({ given: { address = '' }, silence }: DirectorSource, host
 
 async function findOutdatedCopies(
   directors: readonly Director[],
-  { probes, deadline, site }: Asking,
+  { probes, deadline, site }: AgentContext,
 ): Promise<CollectionError | undefined> {
   const found = await Promise.all(directors.map(each => findOutdated(each, probes, deadline)))
   const outdated = directors.flatMap(({ name, copy }, at) =>

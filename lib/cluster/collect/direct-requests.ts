@@ -14,7 +14,7 @@ import type { PlanHost } from '#site/plan/plan.ts'
 import type { Report, View } from '#wire/answer.ts'
 import { readAnswer } from '#wire/read-answer.ts'
 import type { DirectAnswer } from '#wire/snapshot.ts'
-import type { Asking } from './agents.ts'
+import type { AgentContext } from './agents.ts'
 import { callAgent } from './transport.ts'
 
 /** Milliseconds for a connection. The kernel repeats a lost SYN after one second. */
@@ -29,7 +29,7 @@ type DirectCall = Pick<DirectAnswer, 'host' | 'key'> & { readonly words: readonl
 export async function askDirectly(
   hosts: readonly PlanHost[],
   checks: Checks,
-  asking: Asking,
+  asking: AgentContext,
 ): Promise<DirectAnswer[]> {
   const all = hosts.flatMap(({ name: host, local }) =>
     (local?.requests ?? []).map(
@@ -40,7 +40,7 @@ export async function askDirectly(
   return answers.flatMap(each => each ?? [])
 }
 
-async function askUntilSure(question: DirectCall, asking: Asking): Promise<DirectAnswer | undefined> {
+async function askUntilSure(question: DirectCall, asking: AgentContext): Promise<DirectAnswer | undefined> {
   let answer: DirectAnswer | undefined
   for (let tried = 0; tried < tries; tried++) {
     const began = asking.deadline.elapsed()
@@ -54,7 +54,10 @@ async function askUntilSure(question: DirectCall, asking: Asking): Promise<Direc
 }
 
 /** A firewall may open the port only for the VIP. That must not use up the time of a healthy run. */
-function runUnlessFiltered({ host, key, words }: DirectCall, asking: Asking): Promise<Checked | undefined> {
+function runUnlessFiltered(
+  { host, key, words }: DirectCall,
+  asking: AgentContext,
+): Promise<Checked | undefined> {
   // UDP has no connection that could show an open port.
   if (key.startsWith('UDP ')) return waitAtMost(connectMs, runCheck(words, asking, host))
   const { promise: filtered, resolve } = Promise.withResolvers<undefined>()
@@ -77,7 +80,7 @@ export async function askThroughAgents(
   views: readonly View[],
   known: readonly DirectAnswer[],
   checks: Checks,
-  asking: Asking,
+  asking: AgentContext,
 ): Promise<DirectAnswer[]> {
   const answers = await runInTurns(hosts, async ({ name, address, local }) => {
     const { services = [] } = views.find(({ host }) => host === name) ?? {}
@@ -114,7 +117,7 @@ function toAnswer(
   { host, key }: Pick<DirectAnswer, 'host' | 'key'>,
   { state, problems: all, certificateEnd, observed }: Omit<Report, 'host'>,
   from: DirectAnswer['from'],
-  { deadline }: Asking,
+  { deadline }: AgentContext,
 ): DirectAnswer | undefined {
   if (state === 'UNKNOWN') return undefined
   const [database] = observed?.databases ?? []

@@ -5,7 +5,7 @@ import { readNeighbours, waitAtMost, waitUntilIdle } from '@lvs/checks/probe'
 import type { View } from '#wire/answer.ts'
 import type { Layout } from '#wire/layout.ts'
 import type { VipNeighbour } from '#wire/snapshot.ts'
-import type { Asking, Heard } from './agents.ts'
+import type { AgentContext, Heard } from './agents.ts'
 
 /** Milliseconds for the checks of the VIPs, and then for the directors. The kernel doubts an entry after 5 s without an answer. */
 const patience = { vips: 2_500, directors: 1_500 }
@@ -24,7 +24,7 @@ export async function watchNeighbours(
   layout: Layout,
   { areVipsWell, directors }: RunningChecks,
   onStale: (vips: ReadonlySet<string>) => void,
-  asking: Asking,
+  asking: AgentContext,
 ): Promise<VipNeighbour[] | undefined> {
   if ((await waitUntilIdle(patience.vips, areVipsWell, asking.deadline)) && (await areVipsWell))
     return undefined
@@ -46,7 +46,7 @@ export async function watchNeighbours(
 async function readVipNeighbours(
   { vips, directors }: Layout,
   views: readonly View[],
-  { probes, deadline }: Asking,
+  { probes, deadline }: AgentContext,
 ): Promise<VipNeighbour[] | undefined> {
   const table = await readNeighbours(probes, deadline, 'with times')
   if (!table.ok) return undefined

@@ -9,7 +9,7 @@ import { type Call, dropSwitchedOff, valuesOf, wordsOf } from '#site/options/cal
 import { withFirewall } from '#site/plan/firewall.ts'
 import type { View } from '#wire/answer.ts'
 import { readAnswer } from '#wire/read-answer.ts'
-import { type Asking, askPort } from './agents.ts'
+import { type AgentContext, askPort } from './agents.ts'
 import { callAgent, type Remote } from './transport.ts'
 
 type Answer = NonNullable<ReturnType<typeof readAnswer>>
@@ -27,18 +27,18 @@ const reserved = 1
 export async function askNewServer(
   host: Remote,
   calls: readonly Call['options'][],
-  given: Asking,
+  given: AgentContext,
 ): Promise<Outcome<ServerAnswer>> {
   const seconds: number = secondsLeft(given.deadline) - reserved
   if (seconds < 2) return failure('timeout', 'no time was left: use a larger -t')
-  const asking: Asking = { ...given, deadline: withinSeconds(seconds, given.deadline) }
+  const asking: AgentContext = { ...given, deadline: withinSeconds(seconds, given.deadline) }
   return asking.site.transport === 'ssh' ? askBySsh(host, calls, asking) : askByNrpe(host, asking)
 }
 
 async function askBySsh(
   host: Remote,
   calls: readonly Call['options'][],
-  asking: Asking,
+  asking: AgentContext,
 ): Promise<Outcome<ServerAnswer>> {
   const { site, checks } = asking
   const loaded = await checks[check]?.()
@@ -75,7 +75,7 @@ function listChecked({ method, vip, port }: Call['options']): CheckedVip[] {
   return valuesOf(vip).map(each => ({ method, vip: each, ports }))
 }
 
-async function askByNrpe(host: Remote, asking: Asking): Promise<Outcome<ServerAnswer>> {
+async function askByNrpe(host: Remote, asking: AgentContext): Promise<Outcome<ServerAnswer>> {
   // check_nrpe would wait for its whole time limit.
   if ((await askPort(host, asking)) === 'silent') return failure('timeout', 'no answer in time')
   const ask = (command: string) => callAgent(host, { command, words: () => [] }, readAnswer, asking)

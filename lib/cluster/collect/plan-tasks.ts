@@ -9,7 +9,7 @@ import { nameOf } from '#site/plan/plan-layout.ts'
 import { protocolOf } from '#site/plan/questions.ts'
 import type { Report } from '#wire/answer.ts'
 import type { Layout } from '#wire/layout.ts'
-import { type Asking, askHost, type Heard } from './agents.ts'
+import { type AgentContext, askHost, type Heard } from './agents.ts'
 
 type Scope = Pick<Report, 'host' | 'peer' | 'port' | 'protocol'>
 
@@ -34,7 +34,7 @@ interface Tasks {
 
 const overUdp = { protocol: 'UDP' } as const
 
-export async function listTasks(plan: Plan, layout: Layout, asking: Asking): Promise<Tasks> {
+export async function listTasks(plan: Plan, layout: Layout, asking: AgentContext): Promise<Tasks> {
   const { options } = asking
   const loading = Object.entries(asking.checks).map(async ([name, load]) => [name, await load()] as const)
   const checks: Checks = new Map(await Promise.all(loading))

@@ -8,7 +8,7 @@ import type { Plan, PlanHost } from '#site/plan/plan.ts'
 import { nameOf } from '#site/plan/plan-layout.ts'
 import type { Report } from '#wire/answer.ts'
 import type { Layout, VirtualService } from '#wire/layout.ts'
-import type { Asking, Heard } from './agents.ts'
+import type { AgentContext, Heard } from './agents.ts'
 import { askDirectly, askThroughAgents } from './direct-requests.ts'
 import { awaitFloating, matchInterrupted, matchUnconfirmed, mayBeStarting, type Repeat } from './failover.ts'
 import { type RunningChecks, watchNeighbours } from './neighbours.ts'
@@ -24,7 +24,7 @@ const secondLook = 5
 /** Milliseconds that a notify script gets to start a service. */
 const startMs = 1_500
 
-export async function runPlan(plan: Plan, layout: Layout, asking: Asking): Promise<Gathered> {
+export async function runPlan(plan: Plan, layout: Layout, asking: AgentContext): Promise<Gathered> {
   const stale = Promise.withResolvers<ReadonlySet<string>>()
   const isKnownStale = async (address: string) =>
     layout.vips.includes(address) && (await stale.promise).has(address)

@@ -14,7 +14,7 @@ import { listByServer, type ServerTraffic } from '#balancers/traffic/select.ts'
 import type { AddressIndex } from '#site/plan/address-index.ts'
 import type { Report } from '#wire/answer.ts'
 import type { Layout } from '#wire/layout.ts'
-import type { Asking, Heard } from './agents.ts'
+import type { AgentContext, Heard } from './agents.ts'
 import { nameInCache } from './last-known.ts'
 import type { Task } from './plan-tasks.ts'
 
@@ -31,7 +31,7 @@ export async function timeSlowServers(
   heard: readonly Heard[],
   { vips }: Layout,
   index: AddressIndex,
-  { options, probes, deadline }: Asking,
+  { options, probes, deadline }: AgentContext,
 ): Promise<ServerTraffic[] | undefined> {
   const asked = tasks.flatMap(({ about, sample }, at) => {
     const [report] = heard[at]?.reports ?? []

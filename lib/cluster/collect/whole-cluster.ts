@@ -23,7 +23,7 @@ import { listPrograms } from '#wire/older-trees.ts'
 import type { SentProgram } from '#wire/program.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { ratePage } from '#wire/website-answers.ts'
-import type { AskedCluster, Asking } from './agents.ts'
+import type { AgentContext, AskedCluster } from './agents.ts'
 import { checkConfiguration } from './configuration.ts'
 import { loadOccurrences } from './occurrences.ts'
 import { listOrigins, toSource } from './origins.ts'
@@ -77,7 +77,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
     const survey = await new Survey({ ...context, site, options }, urgency).start(named)
     const probes = shareRoutes(context.probes, deadline)
     const done = new Map<string, Promise<unknown>>()
-    const once: Asking['once'] = (key, work) =>
+    const once: AgentContext['once'] = (key, work) =>
       done.getOrInsertComputed(JSON.stringify(key), work) as ReturnType<typeof work>
     const asking = { ...context, probes, site, options, survey, once }
     if (options.configuration) await survey.finish()
@@ -129,7 +129,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
 }
 
 /** Only the answers of the agents show the websites. */
-async function addWebsites(gathered: Gathered, plan: Plan, asking: Asking): Promise<Gathered> {
+async function addWebsites(gathered: Gathered, plan: Plan, asking: AgentContext): Promise<Gathered> {
   const programs: SentProgram[] = listPrograms(gathered.views)
   const hasAny: boolean =
     asking.site.websites !== undefined || programs.some(({ websites }) => websites?.some(each => each.access))
@@ -143,7 +143,7 @@ async function addWebsites(gathered: Gathered, plan: Plan, asking: Asking): Prom
  * Begins with what is known, so that no check waits for a silent director. If a description changes the plan, the next
  * round adds what is new.
  */
-async function runRounds(survey: Survey, asking: Asking): Promise<Round> {
+async function runRounds(survey: Survey, asking: AgentContext): Promise<Round> {
   const isUnknown = ({ copy, description }: DirectorSource) => !copy && !description
   await survey.wait(beforeChecks.first, () => survey.listSources().every(isUnknown))
   await survey.wait(beforeChecks.others, () => survey.listSources().some(isUnknown))
@@ -184,7 +184,7 @@ function havePlanInCommon(one: readonly DirectorSource[], other: readonly Direct
   return first.length === second.length && first.every((each, at) => each === second[at])
 }
 
-async function runRound(sources: readonly DirectorSource[], asking: Asking): Promise<Round> {
+async function runRound(sources: readonly DirectorSource[], asking: AgentContext): Promise<Round> {
   const { site, options } = asking
   try {
     const plan = planChecks(sources, site)
@@ -200,13 +200,13 @@ async function runRound(sources: readonly DirectorSource[], asking: Asking): Pro
   }
 }
 
-function choosePlan(plan: Plan, sources: readonly DirectorSource[], asking: Asking): Plan {
+function choosePlan(plan: Plan, sources: readonly DirectorSource[], asking: AgentContext): Plan {
   if (asking.options.standby) return narrowToStandbys(plan)
   return usesSockets(asking) ? addBoundServices(plan, sources, asking.site) : plan
 }
 
 /** Without a site file, the sockets of the directors show their services. But NRPE only runs the commands of its file. */
-function usesSockets({ options, site }: Asking): boolean {
+function usesSockets({ options, site }: AgentContext): boolean {
   return options.site === undefined && site.transport === 'ssh'
 }
 

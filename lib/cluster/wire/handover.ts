@@ -30,13 +30,16 @@ export const handoverLine: Kind<Handover | null> = {
   },
 }
 
-interface Asking {
+interface HandoverOptions {
   readonly about?: Question | undefined
   readonly handover?: Handover | null | undefined
 }
 
 /** Whether these sightings continue the last result of the service. That is always so on a single node. */
-export function hasTakenOver(occurrences: Occurrences | undefined, { about, handover }: Asking): boolean {
+export function hasTakenOver(
+  occurrences: Occurrences | undefined,
+  { about, handover }: HandoverOptions,
+): boolean {
   if (!handover || about === undefined) return true
   return handover.term !== undefined && handover.term === occurrences?.terms?.[about]
 }

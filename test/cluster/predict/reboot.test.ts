@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest'
 import { check } from '../../../lib/checks/lvs-realserver/check.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
-import type { Asking } from '../../../lib/cluster/collect/agents.ts'
+import type { AgentContext } from '../../../lib/cluster/collect/agents.ts'
 import { askAboutBoot } from '../../../lib/cluster/collect/boot.ts'
 import { chooseSource } from '../../../lib/cluster/collect/choose-source.ts'
 import type { Cluster } from '../../../lib/cluster/model/cluster.ts'
@@ -311,7 +311,7 @@ describe('a real server', () => {
       checks: { check_lvs_realserver: async () => check },
       site: { ...emptySite, transport: 'ssh' },
       options: {},
-    } as unknown as Asking
+    } as unknown as AgentContext
     const result = judgeReturn(cluster, host.address, await askAboutBoot(host, { directors, plan, asking }))
     expect(asked).toEqual([
       expect.stringMatching(`--call 'check_lvs_realserver .*--vip ${vip} -p 80.*' --boot$`),

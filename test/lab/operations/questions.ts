@@ -6,7 +6,7 @@ import type { CommandOutcome } from '../../../lib/checks/probe/programs/command.
 import { parts } from '../../../lib/checks/registry.ts'
 import { world } from '../../../lib/checks/runtime/real-probes.ts'
 import { askReload } from '../../../lib/cluster/ask-reload.ts'
-import type { Asking } from '../../../lib/cluster/collect/agents.ts'
+import type { AgentContext } from '../../../lib/cluster/collect/agents.ts'
 import { findVerdict } from '../../../lib/cluster/commands/what-if/output/verdict.ts'
 import type { Cluster as Observed } from '../../../lib/cluster/model/cluster.ts'
 import { type Prediction, stateOf } from '../../../lib/cluster/predict/prediction.ts'
@@ -63,7 +63,7 @@ async function predictBoth(cluster: Cluster, observed: Observed, change: Change)
   try {
     const requests = directors.map(host => ({ host, file: join(folder, `${host}.conf`) }))
     for (const { host, file } of requests) writeFileSync(file, change(directorConfig(host)))
-    const asking: Asking = {
+    const asking: AgentContext = {
       checks: parts,
       probes: { ...world, runAsAdmin: (address, line) => runOnHost(cluster, address, line) },
       deadline,

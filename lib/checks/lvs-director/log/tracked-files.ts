@@ -7,7 +7,7 @@ import type { Probes } from '#probe/probes.ts'
 import type { ExpectedInstance } from '../facts.ts'
 import type { InstanceLog, LogFacts, TrackedFile } from './facts.ts'
 
-type Asking = Pick<Probes, 'readFileStart' | 'describeFile'>
+type NeededProbes = Pick<Probes, 'readFileStart' | 'describeFile'>
 
 const maxFiles = 50
 /** keepalived reads no more. */
@@ -21,7 +21,7 @@ const slack = 2_000
 export async function addTrackedFiles(
   log: LogFacts,
   instances: readonly ExpectedInstance[],
-  probes: Asking,
+  probes: NeededProbes,
 ): Promise<LogFacts> {
   const trackersOf = new Map(instances.map(({ name, candidate }) => [name, candidate?.trackers ?? []]))
   const lasting = [...(log.lasting ?? [])]
@@ -44,7 +44,7 @@ export async function addTrackedFiles(
 
 async function readTracked(
   { name, path, weight, isReversed }: Tracker,
-  probes: Asking,
+  probes: NeededProbes,
 ): Promise<TrackedFile[]> {
   if (path?.startsWith('/') !== true) return []
   const [content, about] = await Promise.all([

@@ -23,7 +23,7 @@ import { adviseInstall, installCommand } from './install-command.ts'
 import { runPrivileged } from './privileged.ts'
 import { explainExit } from './program-output.ts'
 
-type Asking = Pick<Probes, 'command' | 'findProgram' | 'thisHost'>
+type NeededProbes = Pick<Probes, 'command' | 'findProgram' | 'thisHost'>
 
 /** There are three different programs with the name arping. */
 export interface Arping {
@@ -34,7 +34,7 @@ export interface Arping {
 /** Finds out which arping this is. Sends nothing. */
 export async function findArping(
   program: string,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Outcome<Arping>> {
   const version = await probes.command(program, ['-V'], deadline)
@@ -53,13 +53,17 @@ export async function findArping(
     : success({ program, kind: release })
 }
 
-async function explainUnknown(command: string, result: CommandResult, probes: Asking): Promise<Failure> {
+async function explainUnknown(
+  command: string,
+  result: CommandResult,
+  probes: NeededProbes,
+): Promise<Failure> {
   const output = admitMessage((result.stdout || result.stderr).trim())
   const text = `${command} printed ${output}, expected the arping of iputils, Thomas Habets or BusyBox`
   return failure('malformed', text, await adviseIputils(probes))
 }
 
-async function adviseIputils(probes: Asking): Promise<Hint> {
+async function adviseIputils(probes: NeededProbes): Promise<Hint> {
   return [
     fix('Install the arping of iputils', await installCommand('arping', probes)),
     orElse(fix('If it is installed, use --arping with its full path')),
@@ -70,7 +74,7 @@ async function adviseIputils(probes: Asking): Promise<Hint> {
 export async function askArp(
   { program, kind }: Arping,
   request: ArpingRequest,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Outcome<Round>> {
   const answer = await runRaw(program, arpingArguments(kind, request), probes, deadline)
@@ -93,7 +97,7 @@ export const solicitationWait = 700
 export async function askNdisc(
   program: string,
   request: Omit<ArpingRequest, 'quiet'>,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Outcome<Round>> {
   const argv = ndiscArguments(request.address, request.interface, solicitationWait)
@@ -111,7 +115,7 @@ export async function askNdisc(
 async function runRaw(
   program: string,
   argv: readonly string[],
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<CommandOutcome> {
   const answer = await runPrivileged(program, argv, probes, deadline, ({ stderr }) => lacksPermission(stderr))
@@ -158,7 +162,7 @@ function readAnswer(
 }
 
 /** Adds the package to install if the program is missing. */
-async function withPackage(problem: Failure, program: Tool, probes: Asking): Promise<Failure> {
+async function withPackage(problem: Failure, program: Tool, probes: NeededProbes): Promise<Failure> {
   if (problem.kind !== 'missing') return problem
   return { ...problem, hint: await adviseInstall(program, probes) }
 }

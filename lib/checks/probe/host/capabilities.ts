@@ -2,11 +2,11 @@ import { fix } from '#core/action.ts'
 import { firewallGap } from '#core/firewall-gap.ts'
 import { noteGap } from '../gaps.ts'
 import { failure, valueIfOk } from '../outcome.ts'
-import type { Asking } from './filter-program.ts'
+import type { FirewallProbes } from './filter-program.ts'
 import { readTextFile } from './text-file.ts'
 
 /** Whether this user can read the rules of packet filters: CAP_NET_ADMIN is bit 12 of CapEff. */
-export async function mayAdminister(probes: Asking): Promise<boolean> {
+export async function mayAdminister(probes: FirewallProbes): Promise<boolean> {
   if (probes.door !== undefined) return true
   const status = await readTextFile('/proc/self/status', 65_536, probes)
   const [, digits] = /^CapEff:\s*([0-9a-f]+)\n/m.exec(valueIfOk(status) ?? '') ?? []

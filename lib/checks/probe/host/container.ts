@@ -5,7 +5,7 @@ import { valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { isSameFile, readMounts, readStartFolder } from './processes.ts'
 
-type Asking = Pick<Probes, 'readFile' | 'describeFile'>
+type NeededProbes = Pick<Probes, 'readFile' | 'describeFile'>
 
 /** The keepalived.conf of a keepalived that has its own files. Plain JSON. */
 export interface ContainerFile {
@@ -62,7 +62,7 @@ interface Sight {
   readonly ofHost: readonly Mount[]
 }
 
-async function readContainer({ pid, root, config }: Contained, probes: Asking): Promise<Sight> {
+async function readContainer({ pid, root, config }: Contained, probes: NeededProbes): Promise<Sight> {
   const [own, ofHost] = await Promise.all([readMounts(pid, probes), readMounts('self', probes)])
   if (config !== undefined) {
     const folder = config.startsWith('/') ? undefined : await readStartFolder(pid, probes)
@@ -77,7 +77,7 @@ async function readContainer({ pid, root, config }: Contained, probes: Asking): 
 }
 
 /** The file that the keepalived of a container uses. */
-export async function findContainerFile(container: Contained, probes: Asking): Promise<ContainerFile> {
+export async function findContainerFile(container: Contained, probes: NeededProbes): Promise<ContainerFile> {
   return fileOf(container, await readContainer(container, probes))
 }
 
@@ -98,7 +98,7 @@ const fileLimit = 16 * 1024 * 1024
 export async function matchContainerFile(
   given: string,
   container: Contained,
-  probes: Asking,
+  probes: NeededProbes,
 ): Promise<ContainerFile | 'other' | 'unknown'> {
   const sight = await readContainer(container, probes)
   const { inner, own, ofHost } = sight

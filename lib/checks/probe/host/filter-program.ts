@@ -7,7 +7,10 @@ import type { CommandResult } from '../programs/command.ts'
 import { runPrivileged } from './privileged.ts'
 import { readOutput } from './program-output.ts'
 
-export type Asking = Pick<Probes, 'command' | 'findProgram' | 'readFile' | 'thisHost' | 'noteGap' | 'door'>
+export type FirewallProbes = Pick<
+  Probes,
+  'command' | 'findProgram' | 'readFile' | 'thisHost' | 'noteGap' | 'door'
+>
 
 /** The checks of an agent share the output of a program. With 50,000 rules, a second copy of its values needs 40 MB. */
 const parsed = new WeakMap<CommandResult, Map<string, unknown>>()
@@ -16,7 +19,7 @@ const parsed = new WeakMap<CommandResult, Map<string, unknown>>()
 export async function askFilterProgram<T>(
   words: readonly string[],
   parse: (stdout: string, stderr: string) => T | undefined,
-  probes: Asking,
+  probes: FirewallProbes,
   deadline: Deadline,
 ): Promise<Outcome<T>> {
   const [program = '', ...argv] = words

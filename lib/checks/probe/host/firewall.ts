@@ -3,7 +3,7 @@ import { joinWords, quote } from '@lvs/plugin/text'
 import { dropUnread, hasQueues, parseQueues } from '#parsers/firewall/queues.ts'
 import type { Ruleset } from '#parsers/firewall/ruleset.ts'
 import { type Failure, failure, type Outcome, success, valueIfOk } from '../outcome.ts'
-import { type Asking, inspectOutput } from './filter-program.ts'
+import { type FirewallProbes, inspectOutput } from './filter-program.ts'
 import type { FirewallReading } from './firewall-reading.ts'
 import { adviseInstall } from './install-command.ts'
 import { readIpsecPolicies } from './ipsec.ts'
@@ -19,7 +19,7 @@ import { readTcFilters } from './traffic-control.ts'
  * @param usesIpv6 false saves the search for legacy rules of IPv6, which costs a call of sudo
  */
 export async function readFirewall(
-  probes: Asking,
+  probes: FirewallProbes,
   deadline: Deadline,
   usesIpv6 = true,
 ): Promise<Outcome<FirewallReading>> {
@@ -64,7 +64,7 @@ async function findNftGap(
   listings: readonly Listing[],
   saves: readonly Save[],
   shown: ReadonlySet<string>,
-  probes: Asking,
+  probes: FirewallProbes,
 ): Promise<Failure | undefined> {
   const ofNft = saves.filter(({ variant }) => variant === 'nft')
   if (listings.length === 0) {
@@ -89,7 +89,7 @@ async function findNftGap(
 }
 
 /** Only root may read which queues have a reader. A kernel without this file has none. */
-async function judgeQueues(ruleset: Ruleset, probes: Asking): Promise<Ruleset> {
+async function judgeQueues(ruleset: Ruleset, probes: FirewallProbes): Promise<Ruleset> {
   if (!hasQueues(ruleset)) return ruleset
   const queues = await readTextFile('/proc/net/netfilter/nfnetlink_queue', 1_000_000, probes)
   if (!queues.ok && queues.kind !== 'missing') return ruleset
@@ -99,6 +99,6 @@ async function judgeQueues(ruleset: Ruleset, probes: Asking): Promise<Ruleset> {
 }
 
 /** A kernel without a list of modules may have nftables built in. */
-async function mayHaveNftables(probes: Asking): Promise<boolean> {
+async function mayHaveNftables(probes: FirewallProbes): Promise<boolean> {
   return (await readModules(probes))?.has('nf_tables') ?? true
 }

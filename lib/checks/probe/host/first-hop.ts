@@ -32,7 +32,7 @@ export interface FirstHop {
   readonly movedTo?: string
 }
 
-type Asking = Pick<Probes, 'command' | 'findProgram' | 'ping' | 'thisHost' | 'isKnownStale'>
+type NeededProbes = Pick<Probes, 'command' | 'findProgram' | 'ping' | 'thisHost' | 'isKnownStale'>
 
 /**
  * Looks at the first hop after an address has not answered: is this host itself the reason? A suspicion is tested, because a
@@ -41,7 +41,7 @@ type Asking = Pick<Probes, 'command' | 'findProgram' | 'ping' | 'thisHost' | 'is
  */
 export async function findFirstHop(
   address: string,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
   scope?: 'this host',
 ): Promise<FirstHop | undefined> {
@@ -117,7 +117,7 @@ function findLink(address: string, interfaces: readonly Interface[]): string | u
 async function isBypassBetter(
   target: string,
   source: string,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<boolean> {
   const request = { target, packets: 2, interval: 0.3, seconds: 2, size: 56 }
@@ -132,7 +132,7 @@ async function isBypassBetter(
 /** The MAC addresses that answer for a neighbour; undefined if this user may not send ARP requests. */
 export async function askWhoAnswers(
   { address, device }: Pick<Neighbour, 'address' | 'device'>,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<readonly string[] | undefined> {
   const { askArp, askNdisc, findArping } = await import('./arp.ts')

@@ -11,7 +11,7 @@ import { joinSimultaneous, type Round } from '#parsers/arp/round.ts'
 import type { Probes } from '../probes.ts'
 import type { Arping } from './arp.ts'
 
-type Asking = Pick<Probes, 'command' | 'door'>
+type NeededProbes = Pick<Probes, 'command' | 'door'>
 
 /** Seconds. A host answers within milliseconds, but Linux delays each answer of proxy ARP by 0.4 s on average. */
 export const glanceSeconds = 0.5
@@ -23,7 +23,7 @@ export const glanceSeconds = 0.5
 export async function glanceArp(
   { program, kind }: Arping,
   request: ArpingRequest,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Round | undefined> {
   // The others may stop at the first answer, or keep answers in a buffer.
@@ -37,7 +37,7 @@ export async function glanceArp(
 export function glanceNdisc(
   program: string,
   request: Omit<ArpingRequest, 'quiet'>,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Round | undefined> {
   const argv = ndiscArguments(request.address, request.interface, glanceSeconds * 1000)
@@ -48,7 +48,7 @@ async function runAtOnce(
   count: number,
   [program, argv]: readonly [string, readonly string[]],
   parse: (stdout: string) => Round | undefined,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Round | undefined> {
   const runOnce = async (): Promise<string> => {

@@ -7,7 +7,7 @@ import { unitFolders } from './systemd.ts'
 import { listNames, readTextFile } from './text-file.ts'
 import { findLastError, readUnitLog } from './unit-log.ts'
 
-type Asking = Pick<Probes, 'command' | 'readFile' | 'listFolder'>
+type NeededProbes = Pick<Probes, 'command' | 'readFile' | 'listFolder'>
 
 /** A service that does not run. */
 export interface Unit extends Pick<IdleUnit, 'unit' | 'state' | 'isDisabled'> {
@@ -37,7 +37,7 @@ const order: readonly IdleUnit['state'][] = [
  */
 export async function findIdleUnits(
   ports: readonly number[],
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Unit[]> {
   const inEtc = await listNames('/etc', nameLimit, probes)
@@ -112,7 +112,7 @@ const listening = /(?:^|[;{])[ \t]{0,40}"?[\w-]{0,20}(?:bind|listen|(?<![a-z])po
 const comments = /#.*|^[ \t]{0,40};.*/gm
 
 /** The lines that say where to listen, in these files and folders. */
-export async function readSettings(paths: readonly string[], probes: Asking): Promise<string[]> {
+export async function readSettings(paths: readonly string[], probes: NeededProbes): Promise<string[]> {
   const [queue, lines]: [string[], string[][]] = [[...paths], []]
   for (const [at, path] of queue.entries()) {
     if (at >= fileLimit) break

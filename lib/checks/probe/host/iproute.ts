@@ -18,11 +18,11 @@ import type { Probes } from '../probes.ts'
 import { adviseInstall } from './install-command.ts'
 import { readOutput } from './program-output.ts'
 
-type Asking = Pick<Probes, 'command' | 'thisHost' | 'noteGap'>
+type NeededProbes = Pick<Probes, 'command' | 'thisHost' | 'noteGap'>
 
 /** All interfaces of this network namespace with their addresses. Needs no privilege. */
 export async function readInterfaces(
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Outcome<readonly Interface[]>> {
   return askIp(['-j', '-d', 'address', 'show'], parseInterfaces, probes, deadline)
@@ -31,7 +31,7 @@ export async function readInterfaces(
 /** The route to an address; `unreachable` without a route. */
 export async function readRoute(
   address: string,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Outcome<Route>> {
   return askIp(['-j', 'route', 'get', address], parseRouteGet, probes, deadline)
@@ -40,7 +40,7 @@ export async function readRoute(
 /** The entry of the routing table that leads to an address; `unreachable` without one. */
 export async function matchRoute(
   address: string,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Outcome<RouteEntry>> {
   return askIp(['-j', 'route', 'get', 'fibmatch', address], parseRouteMatch, probes, deadline)
@@ -49,14 +49,17 @@ export async function matchRoute(
 /** The default routes of one family, the preferred one first. */
 export async function readDefaultRoutes(
   family: 4 | 6,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Outcome<readonly DefaultRoute[]>> {
   return askIp([`-${family}`, '-j', 'route', 'show', 'default'], parseDefaultRoutes, probes, deadline)
 }
 
 /** The ports for GUE. Needs no privilege. */
-export async function readFouPorts(probes: Asking, deadline: Deadline): Promise<Outcome<readonly FouPort[]>> {
+export async function readFouPorts(
+  probes: NeededProbes,
+  deadline: Deadline,
+): Promise<Outcome<readonly FouPort[]>> {
   const read = await runIp(['-j', 'fou', 'show'], parseFouPorts, probes, deadline)
   if (read.ok) return read
   // Without the module fou, the kernel does not know the question.
@@ -68,7 +71,7 @@ export async function readFouPorts(probes: Asking, deadline: Deadline): Promise<
 export async function askIp<T>(
   argv: readonly string[],
   parse: (stdout: string) => T | undefined,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Outcome<T>> {
   const read = await runIp(argv, parse, probes, deadline)
@@ -82,7 +85,7 @@ export async function askIp<T>(
 async function runIp<T>(
   argv: readonly string[],
   parse: (stdout: string) => T | undefined,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Outcome<T>> {
   const command = `ip ${argv.join(' ')}`

@@ -5,7 +5,7 @@ import { parseVariant, type Variant } from '#parsers/firewall/iptables-variant.t
 import { parseIptablesSave } from '#parsers/firewall/parse-iptables.ts'
 import type { Ruleset } from '#parsers/firewall/ruleset.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
-import { type Asking, askFilterProgram, inspectOutput } from './filter-program.ts'
+import { askFilterProgram, type FirewallProbes, inspectOutput } from './filter-program.ts'
 import { readTextFile } from './text-file.ts'
 
 /** What one of the programs `iptables-save`, `iptables-legacy-save` and `iptables-nft-save` has printed. */
@@ -33,7 +33,7 @@ export interface IptablesReading {
 export async function readIptables(
   family: 4 | 6,
   needsNft: boolean,
-  probes: Asking,
+  probes: FirewallProbes,
   deadline: Deadline,
 ): Promise<Outcome<IptablesReading>> {
   const program = family === 4 ? 'iptables' : 'ip6tables'
@@ -76,7 +76,10 @@ function isEmpty({ ruleset, seesLegacy, hasSkipped }: Save): boolean {
 }
 
 /** Undefined if this user may not read their names. */
-async function listLegacyTables(family: 4 | 6, probes: Asking): Promise<readonly string[] | undefined> {
+async function listLegacyTables(
+  family: 4 | 6,
+  probes: FirewallProbes,
+): Promise<readonly string[] | undefined> {
   const names = await readTextFile(`/proc/net/ip${family === 4 ? '' : 6}_tables_names`, 4_096, probes)
   if (names.ok) return names.value.match(/\S+/g) ?? []
   return names.kind === 'missing' ? [] : undefined
@@ -87,7 +90,7 @@ function askSave(
   command: string,
   program: string,
   family: 4 | 6,
-  probes: Asking,
+  probes: FirewallProbes,
   deadline: Deadline,
 ): Promise<Outcome<Save>> {
   const parse = (stdout: string, stderr: string): Save | undefined => {
@@ -103,7 +106,12 @@ function askSave(
 }
 
 /** Up to 1.8.7, the output does not name the variant. An empty one never does. Every user may ask for the version. */
-async function addVariant(save: Save, program: string, probes: Asking, deadline: Deadline): Promise<Save> {
+async function addVariant(
+  save: Save,
+  program: string,
+  probes: FirewallProbes,
+  deadline: Deadline,
+): Promise<Save> {
   let { variant } = save
   for (const asked of [save.command, program]) {
     if (variant !== undefined) break

@@ -16,7 +16,7 @@ import { readOutput } from './program-output.ts'
 import { netFolder, readKernelFileStart } from './sources.ts'
 import { parseTextFile, readTextOrEmpty } from './text-file.ts'
 
-type Asking = Pick<Probes, 'command' | 'findProgram' | 'readFile' | 'thisHost'>
+type NeededProbes = Pick<Probes, 'command' | 'findProgram' | 'readFile' | 'thisHost'>
 
 /** The IPVS table and its source. Persistence timeouts are jiffies in /proc, and seconds in other sources. */
 export interface FoundTable {
@@ -33,7 +33,7 @@ const attemptLimit = 5
 const shortPiece = 16
 
 /** Reads a saved table. An incomplete table is a failure of kind `malformed`. */
-export async function readSavedTable(path: string, probes: Asking): Promise<Outcome<FoundTable>> {
+export async function readSavedTable(path: string, probes: NeededProbes): Promise<Outcome<FoundTable>> {
   const content = await probes.readFile(path, tableLimit)
   if (!content.ok) {
     const hint = content.hint ?? [elsewhere(fix('Save a table on the director', 'cp /proc/net/ip_vs FILE'))]
@@ -97,7 +97,7 @@ export async function readLiveStatistics(
  */
 export async function askCounters(
   enter: readonly string[],
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Outcome<ReadonlyMap<string, ServiceCounters>>> {
   const words: string[] = [...enter, 'ipvsadm', '-Ln', '--stats', '--exact']
@@ -153,7 +153,7 @@ async function explainMissing(
  */
 export async function askIpvsadm(
   enter: readonly string[],
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Outcome<FoundTable>> {
   const words = [...enter, 'ipvsadm', '-Sn']
@@ -163,7 +163,7 @@ export async function askIpvsadm(
 
 async function runIpvsadm(
   [program = '', ...argv]: readonly string[],
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Outcome<string>> {
   const answer = await runPrivileged(program, argv, probes, deadline)
@@ -184,7 +184,7 @@ function readText(text: string, from: string, source?: Table['source']): Outcome
  * Jiffies per second of the running kernel: CONFIG_HZ in its build configuration. undefined if that cannot be read.
  * `getconf CLK_TCK` shows another value.
  */
-export async function readJiffiesRate(probes: Asking): Promise<number | undefined> {
+export async function readJiffiesRate(probes: NeededProbes): Promise<number | undefined> {
   const name = (await readTextOrEmpty('/proc/sys/kernel/osrelease', 1_000, probes)).trim()
   if (!/^[\w.+~-]{1,200}$/.test(name)) return undefined
   for (const path of [

@@ -31,7 +31,7 @@ export interface JournalEnd {
   readonly cutAt: LogReading['cutAt']
 }
 
-type Asking = Pick<Probes, 'command' | 'findProgram'>
+type NeededProbes = Pick<Probes, 'command' | 'findProgram'>
 
 const identifiers = [
   'Keepalived',
@@ -53,7 +53,7 @@ const emptyJournal: Failure = failure(
  */
 export async function readJournal(
   request: LogRequest,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
   withSudo = false,
 ): Promise<Outcome<JournalEnd>> {
@@ -166,7 +166,7 @@ interface Lines {
 async function readBack(
   argv: readonly string[],
   needed: number | undefined,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Outcome<Lines>> {
   let read = await ask(argv, probes, deadline)
@@ -187,7 +187,7 @@ const searchTime = 2
 async function readOlderStates(
   { lines, cut }: Lines,
   request: LogRequest,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<readonly LogLine[]> {
   if (cut === undefined || findLastStart(lines) !== undefined) return []
@@ -201,7 +201,7 @@ async function readOlderStates(
 async function readFirstTime(
   request: LogRequest,
   withSudo: boolean,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Outcome<number>> {
   const read = await (withSudo ? askBySudo : ask)(firstEntryArguments(request), probes, deadline)
@@ -217,7 +217,11 @@ function findBeginning(own: Lines, others: readonly LogLine[], since: number): n
   return times.length === 0 ? undefined : Math.max(since, Math.min(...times))
 }
 
-async function ask(argv: readonly string[], probes: Asking, deadline: Deadline): Promise<Outcome<Lines>> {
+async function ask(
+  argv: readonly string[],
+  probes: NeededProbes,
+  deadline: Deadline,
+): Promise<Outcome<Lines>> {
   const answer = await probes.command('journalctl', argv, deadline)
   if (!answer.ok) return answer
   // systemd before 236 does not know --output-fields, and prints all fields.
@@ -234,7 +238,7 @@ async function ask(argv: readonly string[], probes: Asking, deadline: Deadline):
 
 async function askBySudo(
   argv: readonly string[],
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Outcome<Lines>> {
   const found = await probes.findProgram('journalctl')

@@ -10,13 +10,13 @@ import { describeKeepalived, type Keepalived } from './keepalived-process.ts'
 import { startsAtBoot } from './keepalived-service.ts'
 import { isSameFile, isStartedByRoot } from './processes.ts'
 
-type Asking = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
+type NeededProbes = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
 
 /** True if this keepalived can run beside that of the service, which has a file of its own. */
 export async function hidesOwnKeepalived(
   running: Keepalived,
   ofService: string,
-  probes: Asking,
+  probes: NeededProbes,
 ): Promise<boolean> {
   if (!running.contained && (running.instance ?? running.namespace) === undefined) return false
   const about = await probes.describeFile(ofService)
@@ -25,7 +25,7 @@ export async function hidesOwnKeepalived(
 }
 
 /** True if the keepalived of the host starts at boot, or has left its pid file behind. */
-export async function isOwnExpected(other: Keepalived | undefined, probes: Asking): Promise<boolean> {
+export async function isOwnExpected(other: Keepalived | undefined, probes: NeededProbes): Promise<boolean> {
   const pids = await Promise.all(listPidFiles({}).map(file => readPid(file, probes)))
   // A container may share /run with the host.
   const own = other && (other.ownPids?.[other.parent.pid] ?? other.parent.pid)
@@ -43,7 +43,7 @@ export async function explainSeveral(
   running: Keepalived,
   configId: string | undefined,
   usual: string,
-  probes: Asking,
+  probes: NeededProbes,
 ): Promise<Failure | undefined> {
   if (running.others.length === 0) return undefined
   const all = [running]

@@ -21,8 +21,8 @@ import { listPrograms } from './keepalived-programs.ts'
 import { readServiceOptions, type ServiceOptions, startsAtBoot } from './keepalived-service.ts'
 import { isSameFile, isStartedByRoot } from './processes.ts'
 
-type Asking = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
-type Recalling = Asking & Storing
+type NeededProbes = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
+type ProbesWithState = NeededProbes & Storing
 
 /** The keepalived.conf of this host. The file may not exist. Plain JSON. */
 export interface ConfigLocation {
@@ -68,7 +68,7 @@ interface Host {
  */
 export function locateConfig(
   request: ConfigRequest,
-  probes: Recalling & Pick<Probes, 'share'>,
+  probes: ProbesWithState & Pick<Probes, 'share'>,
 ): Promise<Outcome<ConfigLocation>> {
   const { config, configId, pidFile } = request
   return readShared(
@@ -85,12 +85,12 @@ export function locateByOptions(
     'config-id': configId,
     'pid-file': pidFile,
   }: Readonly<Record<'config' | 'config-id' | 'pid-file', string | undefined>>,
-  probes: Recalling,
+  probes: ProbesWithState,
 ): Promise<Outcome<ConfigLocation>> {
   return locateConfig({ config, configId, pidFile }, probes)
 }
 
-async function locate(request: ConfigRequest, probes: Recalling): Promise<Outcome<ConfigLocation>> {
+async function locate(request: ConfigRequest, probes: ProbesWithState): Promise<Outcome<ConfigLocation>> {
   const { config, configId, pidFile } = request
   const [service, usual] = await Promise.all([readServiceOptions(probes), findDefaultConfig(probes)])
   const host = { service, usual, ofService: service?.config ?? usual }
@@ -134,7 +134,7 @@ async function locateRunning(
   request: ConfigRequest,
   host: Host,
   running: Keepalived,
-  probes: Recalling,
+  probes: ProbesWithState,
 ): Promise<Outcome<ConfigLocation>> {
   const { config, configId } = request
   const { usual, ofService } = host
@@ -178,7 +178,7 @@ async function locateBeside(
   request: ConfigRequest & { readonly config: string },
   host: Host,
   running: Keepalived,
-  probes: Recalling,
+  probes: ProbesWithState,
 ): Promise<ConfigLocation> {
   const stopped = await locateStopped(request, host, undefined, probes)
   // This file had a keepalived of its own, which has ended.
@@ -203,7 +203,7 @@ async function locateStopped(
   request: ConfigRequest,
   { service, ofService }: Host,
   running: Keepalived | undefined,
-  probes: Recalling,
+  probes: ProbesWithState,
 ): Promise<ConfigLocation> {
   const { config, configId } = request
   const recalled = await recallKeepalived(request, probes)
@@ -245,7 +245,7 @@ export async function findKeepalivedOf(
   location: ConfigLocation,
   pidFile: string | undefined,
   settings: Settings | undefined,
-  probes: Asking,
+  probes: NeededProbes,
 ): Promise<Outcome<KeepalivedReading>> {
   const { path, origin, running, configId, manager, isExtra } = location
   if (origin === 'process') return success({ running, leftBehind: undefined, elsewhere: [] })
@@ -281,7 +281,7 @@ function findFolder({ path, source, isInside }: ConfigLocation): string {
 }
 
 /** The file that the service would load at the next boot, if it exists and differs from that of the running keepalived. */
-export async function findConfigAtBoot(path: string, probes: Asking): Promise<string | undefined> {
+export async function findConfigAtBoot(path: string, probes: NeededProbes): Promise<string | undefined> {
   const service = (await startsAtBoot(probes)) ? await readServiceOptions(probes) : undefined
   if (service === undefined) return undefined
   const file = service.config ?? (await findDefaultConfig(probes))

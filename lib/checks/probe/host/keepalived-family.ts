@@ -7,7 +7,7 @@ import { readShared } from '../share.ts'
 import { listProcesses, readCommandLine, readProcess, readProcessStatus } from './processes.ts'
 import { readTextFile } from './text-file.ts'
 
-type Asking = Pick<Probes, 'readFile' | 'listFolder' | 'share'>
+type NeededProbes = Pick<Probes, 'readFile' | 'listFolder' | 'share'>
 
 /** A running keepalived. Calls such as `keepalived -t`, which only test or print something, do not count. */
 export interface Candidate {
@@ -15,12 +15,12 @@ export interface Candidate {
   readonly words: readonly string[]
 }
 
-async function readCandidate(pid: number, probes: Asking): Promise<Candidate | undefined> {
+async function readCandidate(pid: number, probes: NeededProbes): Promise<Candidate | undefined> {
   const process = await readProcess(pid, probes)
   return process.ok ? toCandidate(process.value, probes) : undefined
 }
 
-async function toCandidate(process: Process, probes: Asking): Promise<Candidate | undefined> {
+async function toCandidate(process: Process, probes: NeededProbes): Promise<Candidate | undefined> {
   if (!isAlive(process)) return undefined
   const words = await readCommandLine(process.pid, probes)
   if (!isKeepalived(process, words) || readKeepalivedArguments(words).isErrand) return undefined
@@ -32,7 +32,7 @@ export interface Family extends Candidate {
 }
 
 /** The parent process of a keepalived and its children. `pid` may be any of them. */
-export async function readFamily(pid: number, probes: Asking): Promise<Family | undefined> {
+export async function readFamily(pid: number, probes: NeededProbes): Promise<Family | undefined> {
   const named = await readCandidate(pid, probes)
   if (named === undefined) return undefined
   const above = await readCandidate(named.process.parent, probes)
@@ -42,7 +42,7 @@ export async function readFamily(pid: number, probes: Asking): Promise<Family | 
 }
 
 /** Without CONFIG_PROC_CHILDREN, the kernel does not list the children: then this searches all processes. */
-async function readChildren(pid: number, probes: Asking): Promise<readonly Process[] | undefined> {
+async function readChildren(pid: number, probes: NeededProbes): Promise<readonly Process[] | undefined> {
   const listed = await readTextFile(`/proc/${pid}/task/${pid}/children`, 65_536, probes)
   if (!listed.ok || !/^[\d\s]*$/.test(listed.value)) {
     const all = await readAllCandidates(probes)
@@ -58,7 +58,7 @@ export function childrenOf(pid: number, candidates: readonly Candidate[]): Proce
 }
 
 /** All processes that run keepalived. A program can change its name, so the command lines count too. */
-export async function readAllCandidates(probes: Asking): Promise<Outcome<readonly Candidate[]>> {
+export async function readAllCandidates(probes: NeededProbes): Promise<Outcome<readonly Candidate[]>> {
   const processes = await listProcesses(probes)
   if (!processes.ok) return processes
   // Threads of the kernel have kthreadd (process 2) as their parent.
@@ -81,7 +81,7 @@ export async function readAllCandidates(probes: Asking): Promise<Outcome<readonl
 }
 
 /** keepalived needs root. In a container, root may have another user id outside. */
-async function mayBeRoot(pid: number, probes: Asking): Promise<boolean> {
+async function mayBeRoot(pid: number, probes: NeededProbes): Promise<boolean> {
   const { user, depth } = await readProcessStatus(pid, probes)
   return user === undefined || user === 0 || depth > 1
 }

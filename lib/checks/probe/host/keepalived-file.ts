@@ -10,13 +10,13 @@ import type { Keepalived } from './keepalived-process.ts'
 import { parseStartFolder } from './processes.ts'
 import { readTextFile } from './text-file.ts'
 
-type Asking = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
+type NeededProbes = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
 
 /** The file that a keepalived of root uses. */
 export async function findFileOf(
   running: Keepalived,
   usual: string,
-  probes: Asking,
+  probes: NeededProbes,
 ): Promise<Outcome<ContainerFile>> {
   const container = asContained(running)
   if (container !== undefined) return success(await findContainerFile(container, probes))
@@ -36,7 +36,11 @@ export async function findDefaultConfig(probes: Pick<Probes, 'describeFile'>): P
  * The absolute path for -f of a process. A relative path begins in the folder in which keepalived was started. As a daemon
  * it has left this folder, but a shell has put it into PWD. Only root can read both.
  */
-export async function resolveConfig(pid: number, config: string, probes: Asking): Promise<Outcome<string>> {
+export async function resolveConfig(
+  pid: number,
+  config: string,
+  probes: NeededProbes,
+): Promise<Outcome<string>> {
   if (config.startsWith('/')) return success(config)
   const [here, environment] = await Promise.all([
     probes.describeFile(`/proc/${pid}/cwd/${config}`),

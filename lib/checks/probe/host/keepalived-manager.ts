@@ -7,7 +7,7 @@ import type { Keepalived } from './keepalived-process.ts'
 import { readControlGroups } from './processes.ts'
 import { findUnstarted, type Unstarted } from './systemd.ts'
 
-type Asking = Pick<Probes, 'readFile' | 'describeFile'>
+type NeededProbes = Pick<Probes, 'readFile' | 'describeFile'>
 
 /** How to reach a keepalived that is not that of keepalived.service: hints and the search for its log need it. Plain JSON. */
 export interface Manager extends Partial<ContainerName> {
@@ -38,7 +38,7 @@ const engineUnit = /^(?:docker|containerd|crio|cri-o|kubelet|k3s|rke2|podman|use
 /** undefined for a keepalived of the host without a unit of its own. */
 export async function readManager(
   { parent: { pid }, contained }: Keepalived,
-  probes: Asking,
+  probes: NeededProbes,
 ): Promise<Manager | undefined> {
   const text = await readControlGroups(pid, probes)
   const starter = parseStarter(text) ?? ''
@@ -52,7 +52,7 @@ export async function readManager(
 }
 
 /** The manager of a keepalived that does not run, if a tool keeps its file in a known place. */
-export async function guessManager(path: string, probes: Asking): Promise<Manager | undefined> {
+export async function guessManager(path: string, probes: NeededProbes): Promise<Manager | undefined> {
   const file = resolve(path)
   const [, cluster, daemon] = /^\/var\/lib\/ceph\/([\w-]+)\/(keepalived\.[\w.-]+)\//.exec(file) ?? []
   if (daemon !== undefined) return { isContainer: true, unit: `ceph-${cluster}@${daemon}.service` }

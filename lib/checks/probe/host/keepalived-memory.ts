@@ -7,7 +7,7 @@ import type { Manager } from './keepalived-manager.ts'
 import { readProcess } from './processes.ts'
 import { readTextOrEmpty } from './text-file.ts'
 
-type Recalling = Pick<Probes, 'readFile'> & Storing
+type ProbesWithState = Pick<Probes, 'readFile'> & Storing
 
 /** What the user has given. */
 export interface ConfigRequest {
@@ -42,7 +42,7 @@ function openFile({ config, configId, pidFile }: ConfigRequest, probes: Storing)
   )
 }
 
-async function describeSystem(probes: Recalling): Promise<Stored> {
+async function describeSystem(probes: ProbesWithState): Promise<Stored> {
   const [boot, first] = await Promise.all([
     readTextOrEmpty('/proc/sys/kernel/random/boot_id', 100, probes),
     readProcess(1, probes),
@@ -52,7 +52,7 @@ async function describeSystem(probes: Recalling): Promise<Stored> {
 
 export async function recallKeepalived(
   request: ConfigRequest,
-  probes: Recalling,
+  probes: ProbesWithState,
 ): Promise<Known | undefined> {
   const { path, isInside, manager, namespace, boot, system } = (await openFile(request, probes).load()) ?? {}
   if (path === undefined || !Object.keys(manager ?? {}).every(key => lastingKeys.includes(key)))
@@ -68,7 +68,7 @@ const lastingKeys: readonly string[] = ['engine', 'id', 'pod', 'unit', 'isContai
 export async function rememberKeepalived(
   request: ConfigRequest,
   seen: Known,
-  probes: Recalling,
+  probes: ProbesWithState,
 ): Promise<void> {
   const before = await recallKeepalived(request, probes)
   const { path, isInside, manager, namespace } = seen

@@ -8,7 +8,7 @@ import { type Contained, matchContainerFile } from './container.ts'
 import type { Names } from './keepalived-pid-files.ts'
 import { isSameFile, readStartFolder } from './processes.ts'
 
-type Asking = Pick<Probes, 'readFile' | 'describeFile'>
+type NeededProbes = Pick<Probes, 'readFile' | 'describeFile'>
 
 export interface KeepalivedRequest extends Names {
   /** The only pid file to read. */
@@ -37,7 +37,7 @@ export type Relation = 'owner' | 'other file' | 'apart' | 'unknown'
 export async function relate(
   running: Running,
   request: KeepalivedRequest,
-  probes: Asking,
+  probes: NeededProbes,
 ): Promise<Relation> {
   const { config } = request
   const container = asContained(running)
@@ -67,7 +67,7 @@ export function asContained({
 async function usesFile(
   { parent, arguments: { config } }: Running,
   path: string,
-  probes: Asking,
+  probes: NeededProbes,
 ): Promise<boolean> {
   if (config === undefined && defaultConfigs.some(each => each === path)) return true
   const used = config ?? defaultConfigs[0]

@@ -15,7 +15,7 @@ import {
 } from './keepalived-pid-files.ts'
 import { isStartedByRoot, readMounts, readNetwork, readProcessStatus } from './processes.ts'
 
-type Asking = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
+type NeededProbes = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
 
 export interface KeepalivedChild extends Process {
   /** According to its pid file; undefined without this file. */
@@ -47,7 +47,7 @@ export interface Keepalived extends Names {
 export async function describeKeepalived(
   { process, children, words }: Family,
   from: string,
-  probes: Asking,
+  probes: NeededProbes,
 ): Promise<Keepalived> {
   const { pid } = process
   const options = readKeepalivedArguments(words)
@@ -83,7 +83,10 @@ export async function describeKeepalived(
   }
 }
 
-async function readOwnPids(processes: readonly Process[], probes: Asking): Promise<Record<number, number>> {
+async function readOwnPids(
+  processes: readonly Process[],
+  probes: NeededProbes,
+): Promise<Record<number, number>> {
   const read = async ({ pid }: Process) =>
     [pid, (await readProcessStatus(pid, probes)).ownPid ?? pid] as const
   return Object.fromEntries(await Promise.all(processes.map(read)))
@@ -98,7 +101,7 @@ export function processOf({ parent, children }: Keepalived, role: ChildRole): Pr
 export async function findNamedProcess(
   pidFile: string,
   { parent, children, root = '', ownPids, arguments: options }: Keepalived,
-  probes: Asking,
+  probes: NeededProbes,
 ): Promise<{ readonly pid: number; readonly isMounted: boolean } | undefined> {
   const onHost = await readPid(pidFile, probes)
   if (onHost.ok) {

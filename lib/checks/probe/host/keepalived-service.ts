@@ -12,7 +12,7 @@ import type { Probes } from '../probes.ts'
 import { readDropIns, readSystemdFile } from './drop-ins.ts'
 import { readTextFile } from './text-file.ts'
 
-type Asking = Pick<Probes, 'readFile' | 'listFolder'>
+type NeededProbes = Pick<Probes, 'readFile' | 'listFolder'>
 
 /** The options with which keepalived.service starts keepalived. */
 export interface ServiceOptions {
@@ -29,7 +29,7 @@ const fileLimit = 65_536
  * Returns undefined if the unit is missing, or if this user cannot read all its files.
  */
 export async function readService(
-  probes: Asking,
+  probes: NeededProbes,
 ): Promise<Omit<ServiceUnit, 'environmentFiles'> | undefined> {
   const main = await readSystemdFile(`system/${keepalivedUnit}`, probes)
   if (main === undefined) return undefined
@@ -46,7 +46,7 @@ export async function readService(
 }
 
 /** Returns undefined if the unit is missing, or if this user cannot read its options. */
-export async function readServiceOptions(probes: Asking): Promise<ServiceOptions | undefined> {
+export async function readServiceOptions(probes: NeededProbes): Promise<ServiceOptions | undefined> {
   const service = await readService(probes)
   if (service === undefined) return undefined
   const { command, environment, folder } = service

@@ -7,7 +7,7 @@ import { listPidFiles, readPid } from './keepalived-pid-files.ts'
 import { describeKeepalived, findNamedProcess, type Keepalived } from './keepalived-process.ts'
 import { explainHiding, isRunning } from './processes.ts'
 
-type Asking = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
+type NeededProbes = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
 
 /** Without `running`, no keepalived that fits the request is running. */
 export interface KeepalivedReading {
@@ -26,7 +26,7 @@ export interface KeepalivedReading {
  */
 export async function findKeepalived(
   request: KeepalivedRequest,
-  probes: Asking,
+  probes: NeededProbes,
 ): Promise<Outcome<KeepalivedReading>> {
   const reading = await searchHost(request, probes)
   const { pidFile } = request
@@ -35,7 +35,10 @@ export async function findKeepalived(
   return inContainer === undefined ? reading : found(inContainer)
 }
 
-async function searchHost(request: KeepalivedRequest, probes: Asking): Promise<Outcome<KeepalivedReading>> {
+async function searchHost(
+  request: KeepalivedRequest,
+  probes: NeededProbes,
+): Promise<Outcome<KeepalivedReading>> {
   const { pidFile } = request
   let leftBehind: KeepalivedReading['leftBehind']
   let outside: Keepalived | undefined
@@ -86,7 +89,7 @@ function isExpected({ network, arguments: options }: Keepalived, { namespace }: 
 async function searchContainers(
   pidFile: string,
   request: KeepalivedRequest,
-  probes: Asking,
+  probes: NeededProbes,
 ): Promise<Keepalived | undefined> {
   const config = request.config ?? request.preferred
   const hasOwnFile = config !== undefined && (await probes.describeFile(config)).ok
@@ -109,7 +112,10 @@ interface Related {
   readonly relation: Relation
 }
 
-async function listKeepaliveds(request: KeepalivedRequest, probes: Asking): Promise<Outcome<Related[]>> {
+async function listKeepaliveds(
+  request: KeepalivedRequest,
+  probes: NeededProbes,
+): Promise<Outcome<Related[]>> {
   const all = await readAllCandidates(probes)
   if (!all.ok) return all
   const pids = new Set(all.value.map(({ process }) => process.pid))
@@ -129,7 +135,7 @@ async function listKeepaliveds(request: KeepalivedRequest, probes: Asking): Prom
 async function searchAll(
   request: KeepalivedRequest,
   leftBehind: KeepalivedReading['leftBehind'],
-  probes: Asking,
+  probes: NeededProbes,
 ): Promise<Outcome<KeepalivedReading>> {
   const all = await listKeepaliveds(request, probes)
   if (!all.ok) return all

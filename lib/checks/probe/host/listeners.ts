@@ -9,7 +9,7 @@ import type { CommandOutcome } from '../programs/command.ts'
 import { readControlGroups, readProcess } from './processes.ts'
 import { understandOutput } from './sources.ts'
 
-type Asking = Pick<Probes, 'command' | 'readFile'>
+type NeededProbes = Pick<Probes, 'command' | 'readFile'>
 
 /** The program that listens on a TCP port, as far as this user can see it. */
 export interface ListeningProgram {
@@ -37,7 +37,7 @@ export async function listListeners(
 /** A port that different programs share has none. */
 export async function findPrograms(
   ports: ReadonlySet<number>,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<ListeningProgram[]> {
   const byPort = Map.groupBy(await listListeners(ports, probes, deadline), ({ port }) => port)
@@ -55,7 +55,7 @@ export async function findPrograms(
   return (await Promise.all(found)).flat()
 }
 
-async function readUnit(pid: number | undefined, probes: Asking): Promise<string | undefined> {
+async function readUnit(pid: number | undefined, probes: NeededProbes): Promise<string | undefined> {
   const starter = pid === undefined ? undefined : parseStarter(await readControlGroups(pid, probes))
   return starter?.endsWith('.service') ? starter : undefined
 }

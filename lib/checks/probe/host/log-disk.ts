@@ -6,13 +6,13 @@ import type { Space } from '../files/disk-space.ts'
 import type { Probes } from '../probes.ts'
 import { readTextOrEmpty } from './text-file.ts'
 
-type Asking = Pick<Probes, 'describeFile' | 'describeSpace' | 'readFile'>
+type NeededProbes = Pick<Probes, 'describeFile' | 'describeSpace' | 'readFile'>
 
 /**
  * Why nothing can be added to a log file; undefined if nothing speaks against it. journald needs no such question: if it
  * cannot write to /var/log/journal, it continues in /run, and journalctl shows both.
  */
-export async function explainDisk({ file }: LogReading, probes: Asking): Promise<Silence | undefined> {
+export async function explainDisk({ file }: LogReading, probes: NeededProbes): Promise<Silence | undefined> {
   if (file === undefined) return undefined
   const folder = dirname(file.path)
   if (await isReadOnly(folder, probes)) {
@@ -43,7 +43,7 @@ function isFullFor({ total, free, available }: Space, isUser: boolean): boolean 
  * Whether the file system of a folder is read-only: `ro`, or `emergency_ro` in new kernels, among its own options. Those of the
  * mount do not count: systemd often hides from an agent that it could write (ProtectSystem).
  */
-async function isReadOnly(folder: string, probes: Asking): Promise<boolean> {
+async function isReadOnly(folder: string, probes: NeededProbes): Promise<boolean> {
   const mounts = await readTextOrEmpty('/proc/self/mountinfo', 16 * 1024 * 1024, probes)
 
   const found = mounts.split('\n').flatMap(line => {

@@ -41,7 +41,7 @@ export interface FileRequest {
   readonly needed?: number
 }
 
-interface Asking {
+interface NeededProbes {
   readonly request: FileRequest
   readonly clock: LogClock
   readonly probes: Pick<Probes, 'readFile' | 'readFileEnd' | 'listFolder' | 'describeFile'>
@@ -70,7 +70,7 @@ interface Part extends ParsedText, Omit<LogPiece, 'bytes'> {
  * Reads the end of a log file, back to `since`, but at most 4 MiB. If the file begins later, also reads its rotated files.
  * A file without any line in a known format is a failure of kind `malformed`.
  */
-export async function readLogFile(path: string, asking: Asking): Promise<Outcome<LogFileEnd>> {
+export async function readLogFile(path: string, asking: NeededProbes): Promise<Outcome<LogFileEnd>> {
   const { since } = asking.request
   const current = await readEnough(path, usualBytes, limits.logFiles, asking)
   if (!current.ok) return explain(current)
@@ -111,7 +111,7 @@ interface Series {
   readonly isCut: boolean
 }
 
-async function addRotated(log: string, current: Part, asking: Asking): Promise<Series> {
+async function addRotated(log: string, current: Part, asking: NeededProbes): Promise<Series> {
   const { since, needed = Infinity } = asking.request
   const parts = [current]
   const isOpen = ([oldest = current]: readonly Part[], time: number) =>
@@ -140,7 +140,12 @@ async function addRotated(log: string, current: Part, asking: Asking): Promise<S
 }
 
 /** Reads a longer end as long as it lacks something. */
-async function readEnough(path: string, least: number, max: number, asking: Asking): Promise<Outcome<Part>> {
+async function readEnough(
+  path: string,
+  least: number,
+  max: number,
+  asking: NeededProbes,
+): Promise<Outcome<Part>> {
   const { since, needed = Infinity } = asking.request
   const read = (bytes: number) => readPart(path, Math.min(bytes, max), max, asking)
   const isShort = (part: Outcome<Part>, bytes: number, lacks: (part: Part) => boolean) =>
@@ -164,7 +169,7 @@ async function readPart(
   path: string,
   bytes: number,
   max: number,
-  { clock, probes, deadline }: Asking,
+  { clock, probes, deadline }: NeededProbes,
 ): Promise<Outcome<Part>> {
   const packed = max > byteLimit ? limits.logFiles : byteLimit
   const piece = await readPiece(path, { bytes, unpacked: max, packed }, probes, deadline)

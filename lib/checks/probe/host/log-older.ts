@@ -9,7 +9,7 @@ import type { Probes } from '../probes.ts'
 import { readPiece } from './log-piece.ts'
 import { listRotated } from './log-rotation.ts'
 
-type Asking = Pick<Probes, 'readFile' | 'readFileEnd' | 'listFolder' | 'describeFile'>
+type NeededProbes = Pick<Probes, 'readFile' | 'readFileEnd' | 'listFolder' | 'describeFile'>
 
 /** A position in a log file. Everything after it has been read. */
 export interface LogPlace {
@@ -38,7 +38,7 @@ const maxRowLength = 8_000
  */
 export async function readOlderStates(
   from: LogPlace,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<LogLine[]> {
   const found: LogLine[] = []
@@ -82,7 +82,11 @@ function findOwnRows(piece: Buffer, max: number): string[] {
 }
 
 /** Pieces of whole lines, the newest one first. */
-async function* readBackwards(from: LogPlace, probes: Asking, deadline: Deadline): AsyncGenerator<Buffer> {
+async function* readBackwards(
+  from: LogPlace,
+  probes: NeededProbes,
+  deadline: Deadline,
+): AsyncGenerator<Buffer> {
   let left = maxBytes
   let rotated: readonly string[] | undefined
   let [path, end]: [string | undefined, number | undefined] = [from.path, from.offset]

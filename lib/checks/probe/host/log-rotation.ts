@@ -3,7 +3,7 @@ import { parseOldFolders } from '#parsers/log/logrotate.ts'
 import type { Probes } from '../probes.ts'
 import { listNames, readTextOrEmpty } from './text-file.ts'
 
-type Asking = Pick<Probes, 'listFolder' | 'describeFile' | 'readFile'>
+type NeededProbes = Pick<Probes, 'listFolder' | 'describeFile' | 'readFile'>
 
 /** An older file of a log. */
 export interface Rotated {
@@ -28,7 +28,7 @@ const configBytes = 65_536
 const maxFolders = 8
 
 /** The older files of a log, the newest one first. The list ends where a number is missing. */
-export async function listRotated(log: string, probes: Asking): Promise<readonly Rotated[]> {
+export async function listRotated(log: string, probes: NeededProbes): Promise<readonly Rotated[]> {
   const folders = new Set([dirname(log), ...(await listOldFolders(dirname(log), probes))])
   const paths = [...folders].slice(0, maxFolders).map(folder => join(folder, basename(log)))
   const series = (await Promise.all(paths.map(path => listSeries(path, probes)))).flat()
@@ -38,7 +38,7 @@ export async function listRotated(log: string, probes: Asking): Promise<readonly
 }
 
 /** Where logrotate may move the files of this folder. */
-async function listOldFolders(folder: string, probes: Asking): Promise<readonly string[]> {
+async function listOldFolders(folder: string, probes: NeededProbes): Promise<readonly string[]> {
   const names = await listNames(logrotateFolder, maxConfigs, probes)
   const paths = [logrotateFile, ...names.map(name => join(logrotateFolder, name))]
   const files = await Promise.all(paths.map(path => readTextOrEmpty(path, configBytes, probes)))
@@ -46,7 +46,7 @@ async function listOldFolders(folder: string, probes: Asking): Promise<readonly 
 }
 
 /** The files beside this path, for each kind of rotation. */
-async function listSeries(log: string, probes: Asking): Promise<readonly (readonly Rotated[])[]> {
+async function listSeries(log: string, probes: NeededProbes): Promise<readonly (readonly Rotated[])[]> {
   const listed = await probes.listFolder(dirname(log), nameLimit)
   const guessed = ['.0', '.1', '.1.gz'].map(ending => basename(log) + ending)
   // A file and its compressed copy both exist while logrotate works. The shorter name comes first.

@@ -21,7 +21,7 @@ import { isSameFile, readMounts } from './processes.ts'
 import { readUnitProperties } from './systemd.ts'
 import { listNames, readTextFile } from './text-file.ts'
 
-type Asking = Pick<Probes, 'command' | 'describeFile' | 'listFolder' | 'readFile' | 'noteGap'>
+type NeededProbes = Pick<Probes, 'command' | 'describeFile' | 'listFolder' | 'readFile' | 'noteGap'>
 
 export interface LogRoute {
   /** LogNamespace= of the unit. */
@@ -39,7 +39,7 @@ const namespaceName = /^[\w.:][\w.:-]{0,220}$/
 export async function findLogRoute(
   running: Keepalived | undefined,
   unit: string,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<LogRoute> {
   if (!(await isSameFile('/dev/log', `${sockets}/dev-log`, probes))) return {}
@@ -66,7 +66,7 @@ export async function findLogRoute(
 }
 
 /** A question to systemd costs more than reading its files. */
-async function mayHavePatterns(unit: string, probes: Asking): Promise<boolean> {
+async function mayHavePatterns(unit: string, probes: NeededProbes): Promise<boolean> {
   const main = await readSystemdFile(`system/${unit}`, probes)
   // These names have further folders for drop-ins.
   if (main === undefined || /[-@]/.test(unit)) return true
@@ -75,13 +75,17 @@ async function mayHavePatterns(unit: string, probes: Asking): Promise<boolean> {
 }
 
 /** The unit may have been changed since the start. systemd has mounted the sockets of the namespace over the usual ones. */
-async function readNamespace({ parent }: Keepalived, probes: Asking): Promise<string | undefined> {
+async function readNamespace({ parent }: Keepalived, probes: NeededProbes): Promise<string | undefined> {
   const mount = findMount(sockets, await readMounts(parent.pid, probes))
   return /\/systemd\/journal\.([^/]+)$/.exec(mount?.folder ?? '')?.[1]
 }
 
 /** journald takes LogLevelMax= from a link that lasts until the unit stops. `systemctl show` forgets it at a daemon-reload. */
-async function findUnitLimit(unit: string, probes: Asking, deadline: Deadline): Promise<Silence | undefined> {
+async function findUnitLimit(
+  unit: string,
+  probes: NeededProbes,
+  deadline: Deadline,
+): Promise<Silence | undefined> {
   const [folder, link] = ['/run/systemd/units', `log-level-max:${unit}`]
   const names = await listNames(folder, 100_000, probes)
   if (!names.includes(link)) return undefined
@@ -97,13 +101,16 @@ async function findUnitLimit(unit: string, probes: Asking, deadline: Deadline): 
 }
 
 /** Such patterns usually drop only noise, so they are not worth an alarm. */
-function notePatterns(unit: string, probes: Asking): void {
+function notePatterns(unit: string, probes: NeededProbes): void {
   const text = `${unit} has LogFilterPatterns=, which may drop errors and changes of role`
   const hint = [look('Find the file with this setting', `systemctl cat ${quoteWord(unit)}`)]
   noteGap('a part of the log', failure('missing', text, hint), probes)
 }
 
-async function readJournaldFiles(namespace: string | undefined, probes: Asking): Promise<SystemdFile[]> {
+async function readJournaldFiles(
+  namespace: string | undefined,
+  probes: NeededProbes,
+): Promise<SystemdFile[]> {
   const name = namespace === undefined ? 'journald.conf' : `journald@${namespace}.conf`
   const files = [(await readSystemdFile(name, probes)) ?? [], await readDropIns(name, probes)].flat()
   const closed = files.find(({ text }) => text === undefined)?.path

@@ -6,7 +6,7 @@ import type { Keepalived } from './keepalived-process.ts'
 import { explainDisk } from './log-disk.ts'
 import { readServiceState } from './systemd.ts'
 
-type Asking = Pick<Probes, 'command' | 'describeFile' | 'describeSpace' | 'hasReader' | 'readFile'>
+type NeededProbes = Pick<Probes, 'command' | 'describeFile' | 'describeSpace' | 'hasReader' | 'readFile'>
 
 const syslogSocket = '/dev/log'
 
@@ -19,7 +19,7 @@ export async function explainSilence(
   log: LogReading,
   running: Keepalived | undefined,
   started: number | undefined,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Silence | undefined> {
   // A container has its own /dev/log and its own process ids.
@@ -45,7 +45,7 @@ export function isWrittenDirectly(
 
 async function findDeadDaemon(
   { file }: LogReading,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Silence | undefined> {
   const hint = [
@@ -63,7 +63,7 @@ async function findDeadDaemon(
 }
 
 /** rsyslogd removes its socket when it ends. But a container of the monitoring agent never had it, as it has no kernel log. */
-async function isUnread(probes: Asking, deadline: Deadline): Promise<boolean> {
+async function isUnread(probes: NeededProbes, deadline: Deadline): Promise<boolean> {
   const isRead = await probes.hasReader(syslogSocket, deadline)
   if (isRead.ok) return !isRead.value
   return isRead.kind === 'missing' && (await probes.describeFile('/dev/kmsg')).ok

@@ -23,7 +23,7 @@ export type LogProbes = Pick<
   'command' | 'findProgram' | 'readFile' | 'readFileEnd' | 'listFolder' | 'describeFile'
 >
 
-interface Asking {
+interface NeededProbes {
   readonly request: LogRequest
   readonly clock: LogClock
   readonly probes: LogProbes
@@ -63,7 +63,7 @@ export async function readLog(
   return readOthers(journal, asking)
 }
 
-async function readNamed(path: string, asking: Asking): Promise<Outcome<LogFileEnd>> {
+async function readNamed(path: string, asking: NeededProbes): Promise<Outcome<LogFileEnd>> {
   const read = async (each: string): Promise<Outcome<LogFileEnd>> => {
     const file = await readFile(each, asking)
     return file.ok ? success(await addOlder(file.value, asking)) : file
@@ -72,13 +72,13 @@ async function readNamed(path: string, asking: Asking): Promise<Outcome<LogFileE
   return file.ok ? addChildren(file.value, read, asking.probes) : file
 }
 
-async function readFile(path: string, asking: Asking): Promise<Outcome<LogFileEnd>> {
+async function readFile(path: string, asking: NeededProbes): Promise<Outcome<LogFileEnd>> {
   const file = await readLogFile(path, asking)
   return file.ok ? keepOwn(file.value, asking) : file
 }
 
 /** Removes the lines of other hosts and of other keepaliveds. */
-async function keepOwn(file: LogFileEnd, asking: Asking): Promise<Outcome<LogFileEnd>> {
+async function keepOwn(file: LogFileEnd, asking: NeededProbes): Promise<Outcome<LogFileEnd>> {
   const ofHost = hasSeveralHosts(file.lines) ? await keepOwnHost(file, asking) : success(file.lines)
   if (!ofHost.ok) return ofHost
   const lines = selectOwnLines(ofHost.value, asking.request)
@@ -87,7 +87,7 @@ async function keepOwn(file: LogFileEnd, asking: Asking): Promise<Outcome<LogFil
 
 async function keepOwnHost(
   file: LogFileEnd,
-  { request, probes }: Asking,
+  { request, probes }: NeededProbes,
 ): Promise<Outcome<readonly LogLine[]>> {
   const name = await readHostName(probes)
   const lines = selectOwnHost(file.lines, { name, pids: request.lastRun?.pids ?? [] })
@@ -96,7 +96,7 @@ async function keepOwnHost(
   return failure('malformed', text, [fix('Use --log with a file that contains only the lines of this host')])
 }
 
-async function addOlder(file: LogFileEnd, asking: Asking): Promise<LogFileEnd> {
+async function addOlder(file: LogFileEnd, asking: NeededProbes): Promise<LogFileEnd> {
   const { request, probes, deadline } = asking
   if (request.lastRun?.isSearched !== true || findLastStart(file.lines) !== undefined) return file
   if (file.place === undefined) return file
@@ -107,7 +107,7 @@ async function addOlder(file: LogFileEnd, asking: Asking): Promise<LogFileEnd> {
 }
 
 /** If the journal has no messages of keepalived: reads files, then the journal with sudo. */
-async function readOthers(journal: Outcome<JournalEnd>, asking: Asking): Promise<Outcome<LogReading>> {
+async function readOthers(journal: Outcome<JournalEnd>, asking: NeededProbes): Promise<Outcome<LogReading>> {
   const { request, clock, probes, deadline } = asking
   const files = await Promise.all([ownFile, ...syslogFiles].map(path => readFile(path, asking)))
   const current = files.flatMap(file => (file.ok && !isStale(file.value, clock) ? [file.value] : []))
@@ -218,7 +218,7 @@ function listPids(lines: readonly LogLine[]): number[] {
 }
 
 /** Adds the messages of the kernel if they are in another log. Files of syslog contain them. */
-async function addKernel(reading: LogReading, asking: Asking): Promise<Outcome<LogReading>> {
+async function addKernel(reading: LogReading, asking: NeededProbes): Promise<Outcome<LogReading>> {
   const { kernel, since } = asking.request
   const isElsewhere =
     reading.unread.length > 0 || reading.file?.path === ownFile || (asking.request.isApart && reading.file)
@@ -236,7 +236,7 @@ async function addKernel(reading: LogReading, asking: Asking): Promise<Outcome<L
   })
 }
 
-async function readKernelLog(asking: Asking): Promise<Outcome<readonly LogLine[]>> {
+async function readKernelLog(asking: NeededProbes): Promise<Outcome<readonly LogLine[]>> {
   const dmesg = await readDmesg(asking.clock, asking.probes, asking.deadline)
   if (dmesg.ok) return dmesg
   const files = await Promise.all([kernelFile, ...syslogFiles].map(path => readFile(path, asking)))

@@ -2,7 +2,7 @@ import type { Deadline } from '@lvs/plugin'
 import { unique } from '#core/lists.ts'
 import { type NftReading, parseNftRuleset } from '#parsers/firewall/parse-nft.ts'
 import { type Outcome, success } from '../outcome.ts'
-import { type Asking, askFilterProgram } from './filter-program.ts'
+import { askFilterProgram, type FirewallProbes } from './filter-program.ts'
 
 /** What one call of nft has printed. */
 export interface Listing extends NftReading {
@@ -17,7 +17,7 @@ const tableLimit = 4
  * nft needs 6 KB of memory for each rule that it prints, ten times as much as iptables-save. So on a host with rules of iptables,
  * this lists only the chains. A sudoers file may allow nothing but the whole ruleset, so the check falls back to that.
  */
-export async function listNft(probes: Asking, deadline: Deadline): Promise<Outcome<Listing>> {
+export async function listNft(probes: FirewallProbes, deadline: Deadline): Promise<Outcome<Listing>> {
   const chains = await askNft('chains', probes, deadline)
   const isEnough = chains.ok
     ? chains.value.foreign.length > 0 || chains.value.hooked.length === 0
@@ -32,7 +32,7 @@ export async function listNft(probes: Asking, deadline: Deadline): Promise<Outco
 export async function completeNft(
   first: Listing,
   shown: ReadonlySet<string>,
-  probes: Asking,
+  probes: FirewallProbes,
   deadline: Deadline,
 ): Promise<Outcome<readonly Listing[]>> {
   if (first.isWhole) return success([first])
@@ -48,7 +48,11 @@ export async function completeNft(
   return whole.ok ? success([whole.value]) : whole
 }
 
-async function askNft(subject: string, probes: Asking, deadline: Deadline): Promise<Outcome<Listing>> {
+async function askNft(
+  subject: string,
+  probes: FirewallProbes,
+  deadline: Deadline,
+): Promise<Outcome<Listing>> {
   const words = ['nft', '-j', 'list', ...subject.split(' ')]
   const read = await askFilterProgram(words, parseNftRuleset, probes, deadline)
   if (!read.ok) return read

@@ -14,18 +14,18 @@ import type { Probes } from '../probes.ts'
 import { readShared } from '../share.ts'
 import { parseTextFile, readTextOrEmpty } from './text-file.ts'
 
-type Asking = Pick<Probes, 'readFile'>
+type NeededProbes = Pick<Probes, 'readFile'>
 
 const fileLimit = 65_536
 /** A director never has this many processes. */
 const processLimit = 200_000
 
 /** `missing` if the process does not exist, or if /proc hides it: see explainHiding(). */
-export async function readProcess(pid: number, probes: Asking): Promise<Outcome<Process>> {
+export async function readProcess(pid: number, probes: NeededProbes): Promise<Outcome<Process>> {
   return parseTextFile(`/proc/${pid}/stat`, fileLimit, parseProcessStat, probes)
 }
 
-export async function isRunning(pid: number, probes: Asking): Promise<boolean> {
+export async function isRunning(pid: number, probes: NeededProbes): Promise<boolean> {
   const process = await readProcess(pid, probes)
   return process.ok && isAlive(process.value)
 }
@@ -51,21 +51,21 @@ async function readProcesses(
 }
 
 /** The command line of a process; empty if it cannot be read. */
-export async function readCommandLine(pid: number, probes: Asking): Promise<readonly string[]> {
+export async function readCommandLine(pid: number, probes: NeededProbes): Promise<readonly string[]> {
   return parseCommandLine(await readTextOrEmpty(`/proc/${pid}/cmdline`, 1_000_000, probes))
 }
 
-export async function readProcessStatus(pid: number, probes: Asking): Promise<ProcessStatus> {
+export async function readProcessStatus(pid: number, probes: NeededProbes): Promise<ProcessStatus> {
   return parseProcessStatus(await readTextOrEmpty(`/proc/${pid}/status`, 1_000_000, probes))
 }
 
 /** Empty if they cannot be read. */
-export async function readMounts(pid: number | 'self', probes: Asking): Promise<readonly Mount[]> {
+export async function readMounts(pid: number | 'self', probes: NeededProbes): Promise<readonly Mount[]> {
   return parseMounts(await readTextOrEmpty(`/proc/${pid}/mountinfo`, 16 * 1024 * 1024, probes))
 }
 
 /** The text of /proc/PID/cgroup. Empty if it is unreadable. */
-export function readControlGroups(pid: number, probes: Asking): Promise<string> {
+export function readControlGroups(pid: number, probes: NeededProbes): Promise<string> {
   return readTextOrEmpty(`/proc/${pid}/cgroup`, fileLimit, probes)
 }
 
@@ -86,7 +86,7 @@ export async function isStartedByRoot(
 }
 
 /** The folder in which a shell has started a process. Only root can read it. */
-export async function readStartFolder(pid: number, probes: Asking): Promise<string | undefined> {
+export async function readStartFolder(pid: number, probes: NeededProbes): Promise<string | undefined> {
   return parseStartFolder(await readTextOrEmpty(`/proc/${pid}/environ`, 1_000_000, probes))
 }
 
@@ -108,7 +108,7 @@ export async function isSameFile(
 }
 
 /** Seconds since the start of the host. The start times of processes use the same clock. */
-export async function readUptime(probes: Asking): Promise<Outcome<number>> {
+export async function readUptime(probes: NeededProbes): Promise<Outcome<number>> {
   return parseTextFile('/proc/uptime', 1_000, parseUptime, probes)
 }
 
@@ -116,7 +116,7 @@ export async function readUptime(probes: Asking): Promise<Outcome<number>> {
  * A failure if this user cannot see the processes of other users, because a process may then exist unseen. Process 1 always
  * exists, so it shows whether that is the case.
  */
-export async function explainHiding(probes: Asking): Promise<Failure | undefined> {
+export async function explainHiding(probes: NeededProbes): Promise<Failure | undefined> {
   const first = await readProcess(1, probes)
   if (first.ok) return undefined
   const mounts = await probes.readFile('/proc/mounts', 16 * 1024 * 1024)

@@ -12,7 +12,7 @@ import { findDefaultConfig, findFileOf } from './keepalived-file.ts'
 import { describeKeepalived, type Keepalived } from './keepalived-process.ts'
 import { isStartedByRoot, readCommandLine, readControlGroups, readNetwork } from './processes.ts'
 
-type Asking = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
+type NeededProbes = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
 
 /** How a keepalived was started. Plain JSON. */
 export interface Launch {
@@ -37,7 +37,7 @@ export interface OtherKeepalived {
  */
 export async function findOthers(
   running: Keepalived | undefined,
-  probes: Asking,
+  probes: NeededProbes,
 ): Promise<readonly OtherKeepalived[]> {
   const { parent, arguments: own } = running ?? {}
   const all = await readAllCandidates(probes)
@@ -70,7 +70,7 @@ export async function readOtherModel(
   return model.ok || !other.contained ? model : undefined
 }
 
-export async function readLaunch({ pid, started }: Process, probes: Asking): Promise<Launch> {
+export async function readLaunch({ pid, started }: Process, probes: NeededProbes): Promise<Launch> {
   const [words, groups] = await Promise.all([readCommandLine(pid, probes), readControlGroups(pid, probes)])
   const startedBy = parseStarter(groups)
   return { pid, started, command: shorten(words.join(' '), 100), ...(startedBy && { startedBy }) }

@@ -15,7 +15,7 @@ import { readOutput } from './program-output.ts'
 import { askProgram, readKernelFile } from './sources.ts'
 import { parseTextFile } from './text-file.ts'
 
-type Asking = Pick<Probes, 'command' | 'readFile'>
+type NeededProbes = Pick<Probes, 'command' | 'readFile'>
 
 /** The listening sockets and their source. */
 export interface SocketReading {
@@ -32,7 +32,7 @@ const procLimit = 64 * 1024 * 1024
  * All listening sockets of this network namespace. Only ss asks the kernel for these alone: for netstat and /proc/net, it prints
  * each connection. So these two are for hosts on which ss is missing or fails. Only /proc/net contains SCTP. Needs no privilege.
  */
-export async function readSockets(probes: Asking, deadline: Deadline): Promise<Outcome<SocketReading>> {
+export async function readSockets(probes: NeededProbes, deadline: Deadline): Promise<Outcome<SocketReading>> {
   const [ss, sctp] = await Promise.all([askSs(probes, deadline), readSctp(probes)])
   if (ss.ok) return success({ from: 'ss', sockets: [...ss.value, ...sctp] })
   const netstat = await askNetstat(probes, deadline)
@@ -43,7 +43,10 @@ export async function readSockets(probes: Asking, deadline: Deadline): Promise<O
 }
 
 /** A failure is not a gap, because other sources follow. */
-export async function askSs({ command }: Asking, deadline: Deadline): Promise<Outcome<readonly Socket[]>> {
+export async function askSs(
+  { command }: NeededProbes,
+  deadline: Deadline,
+): Promise<Outcome<readonly Socket[]>> {
   const output = await askProgram(['ss', '-Hlntu'], formats.openSockets, { command }, deadline)
   if (!output.ok) return output
   const sockets = parseOpenSockets(output.value)
@@ -57,7 +60,10 @@ export async function askSs({ command }: Asking, deadline: Deadline): Promise<Ou
  * undefined if netstat is missing or fails, or if one of its lines has an unknown format. node-netstat only parses: its own
  * call searches PATH, has no limit for the output, and ignores the exit code.
  */
-export async function askNetstat(probes: Asking, deadline: Deadline): Promise<readonly Socket[] | undefined> {
+export async function askNetstat(
+  probes: NeededProbes,
+  deadline: Deadline,
+): Promise<readonly Socket[] | undefined> {
   // -W: do not shorten long addresses.
   const answer = await probes.command('netstat', ['-lntuW'], deadline)
   const output = answer.ok ? readOutput('netstat', answer.value) : answer
@@ -67,7 +73,7 @@ export async function askNetstat(probes: Asking, deadline: Deadline): Promise<re
 }
 
 /** All sockets or a failure: with half of them, a service would seem to be stopped. */
-export async function readProcNet(probes: Asking): Promise<Outcome<readonly Socket[]>> {
+export async function readProcNet(probes: NeededProbes): Promise<Outcome<readonly Socket[]>> {
   const sockets: Socket[] = []
   for (const [name, protocol] of [
     ['tcp', 'TCP'],
@@ -85,7 +91,7 @@ export async function readProcNet(probes: Asking): Promise<Outcome<readonly Sock
 }
 
 /** A kernel without SCTP does not have this file. */
-async function readSctp(probes: Asking): Promise<readonly Socket[]> {
+async function readSctp(probes: NeededProbes): Promise<readonly Socket[]> {
   const read = await parseTextFile('/proc/net/sctp/eps', procLimit, parseSctpEndpoints, probes)
   return valueIfOk(read) ?? []
 }
@@ -94,7 +100,7 @@ async function readSctp(probes: Asking): Promise<readonly Socket[]> {
 const answeredLimit: number = 4 * 1024 * 1024
 
 /** The TCP connections of this host, also those that have just ended. undefined if the check cannot read all of them. */
-export async function readAnswered({ readFile }: Asking): Promise<AnsweredConnection[] | undefined> {
+export async function readAnswered({ readFile }: NeededProbes): Promise<AnsweredConnection[] | undefined> {
   const [four, six] = await Promise.all(
     ['tcp', 'tcp6'].map(name => readFile(`/proc/net/${name}`, answeredLimit)),
   )

@@ -2,9 +2,13 @@ import { noteGap } from '../gaps.ts'
 import { failure, type Outcome, success, valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 
-type Asking = Pick<Probes, 'readFile' | 'noteGap'>
+type NeededProbes = Pick<Probes, 'readFile' | 'noteGap'>
 
-export async function readTextFile(path: string, limit: number, probes: Asking): Promise<Outcome<string>> {
+export async function readTextFile(
+  path: string,
+  limit: number,
+  probes: NeededProbes,
+): Promise<Outcome<string>> {
   const content = await probes.readFile(path, limit)
   return content.ok ? success(content.value.toString('utf8')) : content
 }
@@ -14,7 +18,7 @@ export async function parseTextFile<T>(
   path: string,
   limit: number,
   parse: (text: string) => T | undefined,
-  probes: Asking,
+  probes: NeededProbes,
 ): Promise<Outcome<T>> {
   const text = await readTextFile(path, limit, probes)
   if (!text.ok) return text
@@ -24,7 +28,7 @@ export async function parseTextFile<T>(
 }
 
 /** The text of a file, for callers that treat an unreadable file like an empty one. */
-export async function readTextOrEmpty(path: string, limit: number, probes: Asking): Promise<string> {
+export async function readTextOrEmpty(path: string, limit: number, probes: NeededProbes): Promise<string> {
   return valueIfOk(await readTextFile(path, limit, probes)) ?? ''
 }
 
@@ -38,6 +42,6 @@ export async function listNames(
 }
 
 /** The name of this host. Empty if it is unreadable. */
-export async function readHostName(probes: Asking): Promise<string> {
+export async function readHostName(probes: NeededProbes): Promise<string> {
   return (await readTextOrEmpty('/proc/sys/kernel/hostname', 1_000, probes)).trim()
 }

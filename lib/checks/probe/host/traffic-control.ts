@@ -10,7 +10,7 @@ import { failure, valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { understandOutput } from './sources.ts'
 
-type Asking = Pick<Probes, 'command' | 'noteGap'>
+type NeededProbes = Pick<Probes, 'command' | 'noteGap'>
 
 /** A host with containers may have filters on hundreds of interfaces. Its network cards come first. */
 const limit = 4
@@ -27,7 +27,7 @@ export interface Shaper extends Shaping {
 /** The shapers of these interfaces. Needs no privilege. */
 export async function readShapers(
   names: readonly string[],
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Shaper[]> {
   const queues = (await readQueues(probes, deadline)).filter(({ device }) => names.includes(device))
@@ -44,7 +44,7 @@ export async function readShapers(
 }
 
 /** The filters of traffic control, as rules of a packet filter. Needs no privilege. */
-export async function readTcFilters(probes: Asking, deadline: Deadline): Promise<Ruleset> {
+export async function readTcFilters(probes: NeededProbes, deadline: Deadline): Promise<Ruleset> {
   const queues = (await readQueues(probes, deadline)).filter(
     ({ kind }) => kind === 'ingress' || kind === 'clsact',
   )
@@ -66,14 +66,14 @@ export async function readTcFilters(probes: Asking, deadline: Deadline): Promise
   return Promise.all(chains)
 }
 
-async function readQueues(probes: Asking, deadline: Deadline): Promise<Queue[]> {
+async function readQueues(probes: NeededProbes, deadline: Deadline): Promise<Queue[]> {
   return parseQueues(await askTc(['qdisc', 'show'], formats.queues, probes, deadline))
 }
 
 /** The class of htb for all packets that no filter selects. */
 async function readDefaultClass(
   { device, handle, options }: Queue,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<string> {
   const [, number] = / default (?:0x)?(\w+)/.exec(options) ?? []
@@ -85,7 +85,7 @@ async function readDefaultClass(
 async function askTc(
   argv: readonly string[],
   format: Format,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<string> {
   const answer = await probes.command('tc', argv, deadline)

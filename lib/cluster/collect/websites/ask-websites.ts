@@ -24,7 +24,7 @@ import {
   type WebsiteAnswer,
   type Websites,
 } from '#wire/websites.ts'
-import type { Asking } from '../agents.ts'
+import type { AgentContext } from '../agents.ts'
 import { openOfCluster } from '../last-known.ts'
 import { type PlannedVisit, planVisits } from './plan-visits.ts'
 import { listWebPorts } from './ports.ts'
@@ -39,7 +39,7 @@ type Answers = Map<string, WebsiteAnswer>
 export async function askWebsites(
   gathered: Gathered,
   plan: Plan,
-  asking: Asking,
+  asking: AgentContext,
 ): Promise<Websites | undefined> {
   const { site, options, probes, deadline } = asking
   const { planned: offered, missing, ...rest } = planVisits(listWebPorts(gathered, plan, site), site)
@@ -76,7 +76,7 @@ function addAnswer(planned: PlannedVisit, answers: Answers): PlannedVisit {
 async function sendDue(
   planned: readonly PlannedVisit[],
   answers: Answers,
-  asking: Asking,
+  asking: AgentContext,
 ): Promise<Unreached[]> {
   const now: number = asking.deadline.today()
   const all: PlannedVisit[] = planned

@@ -11,7 +11,7 @@ import { type ClusterOptions, clusterOptions } from '#site/options/options.ts'
 import { Refusal } from '#site/options/refusal.ts'
 import { expandWords } from '#site/options/typed-words.ts'
 import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
-import { type Asking, takeSnapshots } from '../status/answer.ts'
+import { type StatusContext, takeSnapshots } from '../status/answer.ts'
 import { formatRefusal, loadSnapshots } from '../status/from.ts'
 import { withProgress } from '../status/progress.ts'
 import { listSiteFiles } from '../status/site-files.ts'
@@ -23,7 +23,7 @@ import { renderJson, renderText } from './output.ts'
 export async function runDiff(
   words: readonly string[],
   signal: AbortSignal,
-  program: Asking,
+  program: StatusContext,
 ): Promise<Result> {
   if (asksFor(diffOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: diffHelp() }
   try {
@@ -37,7 +37,7 @@ export async function runDiff(
 }
 
 /** @throws Refusal */
-async function listDiffs(values: DiffOptions, signal: AbortSignal, program: Asking): Promise<Diff[]> {
+async function listDiffs(values: DiffOptions, signal: AbortSignal, program: StatusContext): Promise<Diff[]> {
   const { since, from, at, all } = values
   if (from.length > 2) throw new Refusal('--from takes at most two files')
   if (from.length === 2 && since !== undefined) throw new Refusal('use either --since or a second --from')
@@ -83,7 +83,7 @@ async function listDiffs(values: DiffOptions, signal: AbortSignal, program: Aski
 /** If the cluster is known without them, the words choose among its hosts. Otherwise they are its directors. */
 async function separateNames(
   values: DiffOptions,
-  { siteFolder, probes }: Asking,
+  { siteFolder, probes }: StatusContext,
 ): Promise<{ options: ClusterOptions; names: readonly string[] }> {
   const { site, from, at, ssh, config } = values
   const { files = [], hosts = [] } = Object.groupBy(config, word =>

@@ -14,7 +14,7 @@ import { describeStranger } from './from.ts'
 import type { Monitor } from './history/find.ts'
 import { chooseSiteFiles, listSiteFiles, nameAfterFile } from './site-files.ts'
 
-export interface Asking extends Monitor {
+export interface StatusContext extends Monitor {
   readonly checks: Loaders
   readonly progress?: Progress | undefined
   readonly isForPage?: boolean | undefined
@@ -29,7 +29,7 @@ export interface Asking extends Monitor {
 export async function takeSnapshots(
   options: ClusterOptions,
   signal: AbortSignal,
-  asking: Asking,
+  asking: StatusContext,
 ): Promise<SavedSnapshot | string> {
   const isNamed = namesCluster(options) || options.call.length > 0
   const found = isNamed ? undefined : await listSiteFiles(asking.siteFolder, asking.probes)
@@ -51,7 +51,7 @@ async function askOne(
   options: ClusterOptions,
   remarks: readonly string[],
   signal: AbortSignal,
-  asking: Asking,
+  asking: StatusContext,
 ): Promise<SavedSnapshot | string> {
   const problem = validateCommon(options) ?? validateCluster(options)
   if (problem !== undefined) return problem
@@ -62,7 +62,7 @@ async function askSites(
   paths: readonly string[],
   options: ClusterOptions,
   signal: AbortSignal,
-  asking: Asking,
+  asking: StatusContext,
 ): Promise<SavedSnapshot | string> {
   const problem = validateCommon(options) ?? validateCluster({ ...options, site: paths[0] })
   if (problem !== undefined) return problem
@@ -90,7 +90,7 @@ function nameClusters(all: readonly Snapshot[], paths: readonly string[]): Snaps
 async function hasOwnChecks(
   { timeout }: ClusterOptions,
   signal: AbortSignal,
-  { checks, probes }: Asking,
+  { checks, probes }: StatusContext,
 ): Promise<boolean> {
   const { findOwnCalls } = await import('#agent/own-calls.ts')
   const deadline = startDeadline(timeout, signal)
@@ -111,7 +111,11 @@ function describeUnreadable({ text, kind, hint }: Failure): Snapshot {
   return makeFailedSnapshot('lvs', describeFailure(text, actions), Date.now())
 }
 
-async function gather(options: ClusterOptions, signal: AbortSignal, asking: Asking): Promise<Snapshot> {
+async function gather(
+  options: ClusterOptions,
+  signal: AbortSignal,
+  asking: StatusContext,
+): Promise<Snapshot> {
   const snapshot = await gatherInTime(options, signal, asking)
   const { recording, probes } = asking
   if (recording === undefined || signal.aborted || !namesCluster(options)) return snapshot
@@ -141,7 +145,7 @@ async function findPause({ site }: ClusterOptions, probes: Probes): Promise<numb
 async function gatherInTime(
   options: ClusterOptions,
   signal: AbortSignal,
-  { checks, probes, progress, isForPage }: Asking,
+  { checks, probes, progress, isForPage }: StatusContext,
 ): Promise<Snapshot> {
   const deadline = startDeadline(options.timeout, signal)
   const began = deadline.today()

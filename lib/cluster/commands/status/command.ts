@@ -25,7 +25,7 @@ import {
 import { expandWords } from '#site/options/typed-words.ts'
 import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
 import { adviseSudo } from './advise-sudo.ts'
-import { type Asking, takeSnapshots } from './answer.ts'
+import { type StatusContext, takeSnapshots } from './answer.ts'
 import { formatRefusal, loadSnapshots, mentionMoment } from './from.ts'
 import { statusHelp } from './help.ts'
 import { renderStatusJson, renderStatusMetrics } from './output/data.ts'
@@ -35,7 +35,7 @@ import { addRuns, makeBoard, type Runs } from './page/board.ts'
 import { renderPage } from './page/page.ts'
 import { withProgress } from './progress.ts'
 
-export interface CommandContext extends Asking {
+export interface CommandContext extends StatusContext {
   /** Whether stdout is a terminal with colours. */
   readonly colour: boolean
 }
@@ -117,7 +117,7 @@ async function findSnapshots(
   values: StatusOptions,
   options: ClusterOptions,
   signal: AbortSignal,
-  asking: Asking,
+  asking: StatusContext,
   now: number,
 ): Promise<SavedSnapshot | string> {
   return (

@@ -4,7 +4,7 @@ import type { Probes } from '../../../../lib/checks/probe/probes.ts'
 import { parts } from '../../../../lib/checks/registry.ts'
 import type { TableRow } from '../../../../lib/checks/simulation/situation.ts'
 import { askReload, askRestart } from '../../../../lib/cluster/ask-reload.ts'
-import type { Asking } from '../../../../lib/cluster/collect/agents.ts'
+import type { AgentContext } from '../../../../lib/cluster/collect/agents.ts'
 import { chooseSource } from '../../../../lib/cluster/collect/choose-source.ts'
 import type { Prediction } from '../../../../lib/cluster/predict/prediction.ts'
 import { undescribed } from '../../../../lib/cluster/site/file/directors.ts'
@@ -177,7 +177,8 @@ export async function predict(
   const context = { probes: { configFiles, ...scene.probes } as Probes, deadline }
   const site = { ...emptySite, ...scene.site, transport: scene.transport ?? 'nrpe' }
   const asking =
-    scene.probes && ({ ...context, site, checks: parts, options: { 'max-hosts': 100 } } as unknown as Asking)
+    scene.probes &&
+    ({ ...context, site, checks: parts, options: { 'max-hosts': 100 } } as unknown as AgentContext)
   const requests = Object.entries(changes).map(([host, change]) => ({
     host,
     file: change === undefined ? undefined : `${host}.conf`,

@@ -8,7 +8,7 @@ import type { ListedServer, PingedServer, PingLoss, ServerPathFacts } from '../f
 import type { PathRequest } from './request.ts'
 import { listUsed } from './server-paths.ts'
 
-type Asking = Pick<Probes, 'ping' | 'readFile'>
+type NeededProbes = Pick<Probes, 'ping' | 'readFile'>
 
 /** Each ping is a process, and it costs more after a large configuration. In a large cluster, the pings mainly test the switch. */
 const limitFor = (hosts: number) => (hosts > 50 ? 2 : 6)
@@ -30,7 +30,7 @@ const needed = { forSize: 4_000, forLoss: 5_000 }
 export async function pingServers(
   servers: readonly ListedServer[],
   findRoute: (address: string) => RouteEntry | undefined,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<PingedServer[]> {
   if (remaining(deadline) < needed.forSize) return []
@@ -49,7 +49,7 @@ export async function pingServers(
 
 async function pingServer(
   server: Pick<PingedServer, 'address' | 'link' | 'isRouted'>,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<PingedServer[]> {
   const { address, link, isRouted } = server

@@ -7,7 +7,7 @@ import { failedWith, passed, unknown, type Verdict, wrongAnswer } from './verdic
 
 type Asked = Pick<Checker, 'type' | 'question' | 'source'> & Partial<Pick<Checker, 'address' | 'port'>>
 
-type Asking = Pick<Probes, 'tcp' | 'udp' | 'ping' | 'command'>
+type NeededProbes = Pick<Probes, 'tcp' | 'udp' | 'ping' | 'command'>
 
 /**
  * Repeats a health check of keepalived once, on one connection, and as keepalived does it. Of several pages it asks the first.
@@ -16,7 +16,7 @@ type Asking = Pick<Probes, 'tcp' | 'udp' | 'ping' | 'command'>
 export async function repeatCheck(
   checker: Asked,
   seconds: number,
-  probes: Asking,
+  probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Verdict> {
   const verdict = await askServer(checker, seconds, probes, withinSeconds(seconds, deadline))
@@ -26,7 +26,12 @@ export async function repeatCheck(
   return isElsewhere ? unknown('this host does not have the address of bindto') : verdict
 }
 
-async function askServer(checker: Asked, seconds: number, probes: Asking, own: Deadline): Promise<Verdict> {
+async function askServer(
+  checker: Asked,
+  seconds: number,
+  probes: NeededProbes,
+  own: Deadline,
+): Promise<Verdict> {
   const { type, address, port, question, source } = checker
   if (question?.kind === 'script') {
     const { runScript } = await import('./script.ts')
@@ -60,12 +65,17 @@ async function askServer(checker: Asked, seconds: number, probes: Asking, own: D
   }
 }
 
-async function connect(target: Target, probes: Asking, deadline: Deadline): Promise<Verdict> {
+async function connect(target: Target, probes: NeededProbes, deadline: Deadline): Promise<Verdict> {
   const reply = await probes.tcp({ target }, deadline)
   return reply.ok ? passed : failedWith(reply)
 }
 
-async function ping(checker: Asked, seconds: number, probes: Asking, deadline: Deadline): Promise<Verdict> {
+async function ping(
+  checker: Asked,
+  seconds: number,
+  probes: NeededProbes,
+  deadline: Deadline,
+): Promise<Verdict> {
   const { address = '', source } = checker
   const wait = Math.max(1, Math.floor(seconds))
   const request = { ...singlePing(address, wait), source: source?.address }
@@ -82,7 +92,12 @@ function isOurFault(kind: string): boolean {
 }
 
 /** The conversation of an SMTP_CHECK. keepalived reads only the first line of each answer. */
-async function greet(helo: string, target: Target, probes: Asking, deadline: Deadline): Promise<Verdict> {
+async function greet(
+  helo: string,
+  target: Target,
+  probes: NeededProbes,
+  deadline: Deadline,
+): Promise<Verdict> {
   const reply = await probes.tcp({ target, turns: [`HELO ${helo}\r\n`, 'QUIT\r\n'] }, deadline)
   if (!reply.ok) return failedWith(reply)
   const [banner = '', welcome, goodbye] = reply.value.answers ?? []
