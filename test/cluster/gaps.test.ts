@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { look } from '../../lib/checks/core/action.ts'
+import { inspect } from '../../lib/checks/core/action.ts'
 import type { FindingOf } from '../../lib/checks/core/finding.ts'
 import { withGaps } from '../../lib/checks/runtime/gaps.ts'
 import { withoutUntested } from '../../lib/cluster/agent/own-services.ts'
@@ -14,7 +14,7 @@ import { healthy } from './support.ts'
 const gap = {
   subject: 'traffic control',
   reason: 'tc has failed',
-  actions: [look('Run it', 'tc qdisc show')],
+  actions: [inspect('Run it', 'tc qdisc show')],
 }
 const style = { service: 'X', verbosity: 0, colour: false }
 

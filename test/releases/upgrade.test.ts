@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import type { Format } from '../../lib/cluster/commands/objects/files.ts'
 import { readEarlier } from '../../lib/cluster/commands/objects/publish/earlier.ts'
-import { inspect } from '../../lib/cluster/commands/objects/publish/publish.ts'
+import { previewPublication } from '../../lib/cluster/commands/objects/publish/publish.ts'
 import { renderFiles } from '../../lib/cluster/commands/objects/write/render.ts'
 import { makePlan } from '../../lib/cluster/site/plan/make-plan.ts'
 import { runBinary } from '../support/binary.ts'
@@ -39,7 +39,7 @@ describe.each(takeSample(releases, 6))('the files of %s', release => {
     const kept = new Set<string>()
     for (const cluster of clusters) {
       const files = await old.upgrade(cluster)
-      expect(inspect({ folder: old.folder, cluster, format, files })).toMatchObject({
+      expect(previewPublication({ folder: old.folder, cluster, format, files })).toMatchObject({
         refused: [],
         removed: [],
       })

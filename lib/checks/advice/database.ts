@@ -1,5 +1,5 @@
 import { quoteWord } from '@lvs/plugin/text'
-import { type Action, fix, look, orElse } from '#core/action.ts'
+import { type Action, fix, inspect, orElse } from '#core/action.ts'
 import type { Replication } from '#core/replication.ts'
 import type { Stall } from '#parsers/exchange/condition.ts'
 
@@ -14,11 +14,11 @@ export function adviseOnReplication(
   if (protocol === 'mysql')
     return reason === 'paused'
       ? fix(`Unless a backup has stopped it, run START REPLICA on ${name}`)
-      : look(`Run SHOW REPLICA STATUS on ${name}, and read its ${state === 'behind' ? 'state' : 'errors'}`)
+      : inspect(`Run SHOW REPLICA STATUS on ${name}, and read its ${state === 'behind' ? 'state' : 'errors'}`)
   if (reason === 'paused')
     return fix(`Unless a backup has paused it, run SELECT pg_wal_replay_resume() on ${name}`)
-  if (state === 'behind') return look(`Check the disk, the network and the long queries of ${name}`)
-  return look(`Read the log of the database on ${name}: it shows why it cannot follow`)
+  if (state === 'behind') return inspect(`Check the disk, the network and the long queries of ${name}`)
+  return inspect(`Read the log of the database on ${name}: it shows why it cannot follow`)
 }
 
 export function adviseOnStall(protocol: string, cause: Stall['cause']): Action[] {
@@ -29,7 +29,7 @@ export function adviseOnStall(protocol: string, cause: Stall['cause']): Action[]
       ),
     ]
   if (cause === 'unknown')
-    return [look('Check the disk of the database, and read its log and SHOW PROCESSLIST')]
+    return [inspect('Check the disk of the database, and read its log and SHOW PROCESSLIST')]
   const step: string =
     protocol === 'mysql'
       ? 'turn off rpl_semi_sync_master_enabled'

@@ -5,8 +5,8 @@ import {
   type DaemonStep,
   daemon,
   elsewhere,
+  inspect,
   intent,
-  look,
   type Steps,
   type Verb,
 } from '#core/action.ts'
@@ -52,7 +52,7 @@ function fitAction(action: Action, manager: Manager | undefined): Action {
   if (wanted[0] === 'files' && manager.isContainer && manager.pid === undefined)
     return { ...action, text: `${action.text}, in the container` }
   if (wanted[0] === 'start' && manager.engine === 'cri' && action.isSelfEvident)
-    return look('Find out why the kubelet does not start it', listContainers)
+    return inspect('Find out why the kubelet does not start it', listContainers)
   const commands = steps.map(step => writeCommand(step, manager))
   const isRestart: boolean = wanted.includes('reload') && !canReload(manager)
   const done: Steps = isRestart ? [daemon.restart, ...steps] : steps

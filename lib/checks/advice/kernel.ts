@@ -1,5 +1,5 @@
 import { quoteWord } from '@lvs/plugin/text'
-import { type Action, type Command, cutting, fix, look } from '#core/action.ts'
+import { type Action, type Command, cutting, fix, inspect } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
 import { sysctlName } from '#parsers/host/arp-settings.ts'
 import type { Setting } from './lasting.ts'
@@ -9,7 +9,7 @@ export function largerConntrack(limit: number): Setting {
   return ['net.netfilter.nf_conntrack_max', limit * 2]
 }
 
-export const listConntrack: Action = look('Find out what fills it', 'conntrack -L')
+export const listConntrack: Action = inspect('Find out what fills it', 'conntrack -L')
 
 /** Accepts packets whose sender has any route. */
 export function looseRpFilter(link: string): Setting {
@@ -51,7 +51,7 @@ export function cuttingRoute(command: string): Command {
 }
 
 export function checkCable(command: string): Action {
-  return look('Check the cable and the switch port', command)
+  return inspect('Check the cable and the switch port', command)
 }
 
 /** @param start the command that starts the program, if it is known */

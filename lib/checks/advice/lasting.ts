@@ -1,7 +1,7 @@
 /** Fixes that the next boot undoes, each with the step that makes it last. */
 
 import { quoteWord } from '@lvs/plugin/text'
-import { type Action, fix, look, runCommand, untilReboot } from '#core/action.ts'
+import { type Action, fix, inspect, runCommand, untilReboot } from '#core/action.ts'
 import type { Unstarted } from '#probe/host/systemd.ts'
 
 /** A name for sysctl, and its value. */
@@ -28,14 +28,14 @@ export function keepModules(action: Action, names: readonly string[]): Action {
 
 /** For addresses, routes and links. Each host has them in other files. */
 export function keepNetwork(action: Action): Action {
-  return untilReboot(action, look('Check the network settings too, because the next boot may undo this'))
+  return untilReboot(action, inspect('Check the network settings too, because the next boot may undo this'))
 }
 
 /** For the VIPs of a real server. */
 export function keepVips(action: Action): Action {
   return untilReboot(
     action,
-    look('Check that a script or the network settings add each VIP at the next boot'),
+    inspect('Check that a script or the network settings add each VIP at the next boot'),
   )
 }
 

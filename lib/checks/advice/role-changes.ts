@@ -1,5 +1,5 @@
 import { quoteWord } from '@lvs/plugin/text'
-import { type Action, daemon, elsewhere, fix, look } from '#core/action.ts'
+import { type Action, daemon, elsewhere, fix, inspect } from '#core/action.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import type { Cause } from '#parsers/log/event.ts'
 import { checkCable } from './kernel.ts'
@@ -41,10 +41,10 @@ export function joinClauses(clauses: readonly string[]): string {
 }
 
 const readLog = daemon.log('-n 100')
-export const findCause: Action = look('Find the cause in the log', readLog)
+export const findCause: Action = inspect('Find the cause in the log', readLog)
 
 export function checkAdverts(device = 'any'): Action {
-  return look('Check that adverts arrive', `tcpdump -c 20 -ni ${quoteWord(device)} vrrp`)
+  return inspect('Check that adverts arrive', `tcpdump -c 20 -ni ${quoteWord(device)} vrrp`)
 }
 
 export function adviseOnCause({ kind, name = '' }: Pick<Cause, 'kind' | 'name'>, device?: string): Action[] {
@@ -53,38 +53,38 @@ export function adviseOnCause({ kind, name = '' }: Pick<Cause, 'kind' | 'name'>,
   switch (kind) {
     case 'script':
       return [
-        look('Find the service that it checks, and read its log', find('vrrp_script')),
+        inspect('Find the service that it checks, and read its log', find('vrrp_script')),
         fix('If single failures are harmless, increase fall in its vrrp_script'),
       ]
     case 'slow script':
-      return [look('Find out why it is slow, or increase its timeout and interval', find('vrrp_script'))]
+      return [inspect('Find out why it is slow, or increase its timeout and interval', find('vrrp_script'))]
     case 'link':
       return [checkCable(`ip -s link show ${quoteWord(name)}`)]
     case 'process':
-      return [look('Find the program, and read its log', find('track_process'))]
+      return [inspect('Find the program, and read its log', find('track_process'))]
     case 'file':
-      return [look('Find the file and who writes it', find('track_file'))]
+      return [inspect('Find the file and who writes it', find('track_file'))]
     case 'address':
-      return [look('Find out who removes it', 'journalctl -u systemd-networkd -u NetworkManager -n 50')]
+      return [inspect('Find out who removes it', 'journalctl -u systemd-networkd -u NetworkManager -n 50')]
     case 'stop':
     case 'reload':
-      return [look('Find out what stops or reloads keepalived', readLog)]
+      return [inspect('Find out what stops or reloads keepalived', readLog)]
     case 'crash':
-      return [look('Find out why it ends', [readLog, 'dmesg -T'])]
+      return [inspect('Find out why it ends', [readLog, 'dmesg -T'])]
     case 'stall':
-      return [look('Check whether this host is overloaded, paused or migrated', 'uptime; vmstat 1 5')]
+      return [inspect('Check whether this host is overloaded, paused or migrated', 'uptime; vmstat 1 5')]
     case 'priority':
     case 'unlogged':
       return [
-        look('Look for a tracked file that changes, or an address that is removed', 'ip monitor address'),
+        inspect('Look for a tracked file that changes, or an address that is removed', 'ip monitor address'),
         fix('To log the cause, start keepalived with --log-detail'),
       ]
     case 'lower advert':
-      return [elsewhere(look(`Find out why the priority changes. On ${name}, run`, 'check_lvs_director'))]
+      return [elsewhere(inspect(`Find out why the priority changes. On ${name}, run`, 'check_lvs_director'))]
     case 'no adverts':
       return [
         checkAdverts(device),
-        elsewhere(look('On the other director, look for a cause at the same times', readLog)),
+        elsewhere(inspect('On the other director, look for a cause at the same times', readLog)),
       ]
     default:
       return [findCause]

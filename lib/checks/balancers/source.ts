@@ -1,7 +1,7 @@
 /** An agent reports each source that it reads in every run. Otherwise a log that it cannot read would look like a quiet night. */
 
 import { shorten } from '@lvs/plugin/text'
-import { type Action, look } from '#core/action.ts'
+import { type Action, inspect } from '#core/action.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import type { Failure } from '#probe/outcome.ts'
 
@@ -30,7 +30,7 @@ export const maxSources: number = 100
 export function reportSource(name: string, problem?: Failure): SourceReport {
   if (problem === undefined) return { name, isReadable: true }
   const actions: readonly Action[] = problem.hint ?? [
-    look('See what the agent needs', 'lvs-checks docs traffic'),
+    inspect('See what the agent needs', 'lvs-checks docs traffic'),
   ]
   return { name, isReadable: false, reason: shorten(problem.text, 500), actions }
 }

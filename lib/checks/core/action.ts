@@ -95,7 +95,7 @@ export function addWarning(text: string, steps: Steps): string {
   return /\brun$/i.test(text) ? `${text} this, which ${warning}` : `${text} (this ${warning})`
 }
 
-export function look(text: string, command?: Command, lead?: string): Action {
+export function inspect(text: string, command?: Command, lead?: string): Action {
   return { ...fix(text, command, lead), kind: 'look' }
 }
 

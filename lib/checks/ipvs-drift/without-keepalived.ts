@@ -1,6 +1,6 @@
 /** The judges advise for keepalived. This file fits their advice to a rules file, and to the table alone. */
 
-import { type Action, elsewhere, fix, look } from '#core/action.ts'
+import { type Action, elsewhere, fix, inspect } from '#core/action.ts'
 import type { Finding } from '#findings.ts'
 import { addService, putServer } from '#shared/ipvs-commands.ts'
 import type { ServiceDrift } from './compare/compare.ts'
@@ -28,8 +28,10 @@ export function fitToOrigin(
 
 function adviseTable({ about }: Finding): Action[] {
   const [server] = about?.realServers ?? []
-  const askKeeper: Action = look('Read the log of the program that fills the table, such as ldirectord')
-  return server === undefined ? [askKeeper] : [elsewhere(look(`Check the service on ${server}`)), askKeeper]
+  const askKeeper: Action = inspect('Read the log of the program that fills the table, such as ldirectord')
+  return server === undefined
+    ? [askKeeper]
+    : [elsewhere(inspect(`Check the service on ${server}`)), askKeeper]
 }
 
 /** @param own those of the services that the finding is about */
@@ -53,7 +55,7 @@ function adviseRules(
     return own.length === services.size ? [restore] : [restore, save]
   }
   const undo: Action =
-    finding.actions?.find(isWithoutKeepalived) ?? look(`Compare ${rules} with the table`, 'ipvsadm -Sn')
+    finding.actions?.find(isWithoutKeepalived) ?? inspect(`Compare ${rules} with the table`, 'ipvsadm -Sn')
   // A new entry is more often a change that nobody has saved than a mistake.
   return finding.rule?.endsWith('-stray') ? [save, undo] : [undo, save]
 }

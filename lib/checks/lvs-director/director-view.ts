@@ -1,5 +1,5 @@
 import { type Phrase, quoteWord, say } from '@lvs/plugin/text'
-import { type Action, look } from '#core/action.ts'
+import { type Action, inspect } from '#core/action.ts'
 import { addressesOf, familyOf, isOfLoopback, vipsOf } from '#core/address.ts'
 import { describeAge } from '#core/days.ts'
 import { type About, joinAbout } from '#core/finding.ts'
@@ -159,7 +159,7 @@ export function hintToEnter({ expected, keepalived }: DirectorView): Action[] {
     name === undefined
       ? `nsenter -t ${keepalived?.parent.pid ?? 'PID'} -n`
       : `ip netns exec ${quoteWord(name)}`
-  return [look('Run the check there', `${enter} check_lvs_director`)]
+  return [inspect('Run the check there', `${enter} check_lvs_director`)]
 }
 
 /** Seconds that keepalived needs to start. */

@@ -1,6 +1,6 @@
 import { chosenFamily, type Deadline } from '@lvs/plugin'
 import { quote, quoteWord } from '@lvs/plugin/text'
-import { fix, look, orElse } from '#core/action.ts'
+import { fix, inspect, orElse } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
 import { listVipsWithoutVrrp } from '#parsers/keepalived/services.ts'
 import { findArping } from '#probe/host/arp.ts'
@@ -135,7 +135,7 @@ function explainVips(options: ConflictOptions, vips: readonly string[]): Failure
     const family = chosenFamily(options)
     const text = `${quote(config)} contains no ${family === undefined ? '' : `IPv${family} `}VIP`
     return failure('missing', text, [
-      look('Check the file', `check_keepalived_config --copy ${quoteWord(config)}`),
+      inspect('Check the file', `check_keepalived_config --copy ${quoteWord(config)}`),
     ])
   }
   const { enough, needed } = planRound(vips.length, count, timeout)

@@ -1,6 +1,6 @@
 import { chosenFamily, type Deadline } from '@lvs/plugin'
 import { quote, quoteWord } from '@lvs/plugin/text'
-import { fix, look } from '#core/action.ts'
+import { fix, inspect } from '#core/action.ts'
 import { isOfLoopback, parseAddress, vipsOf } from '#core/address.ts'
 import { listVipsWithoutVrrp } from '#parsers/keepalived/services.ts'
 import { readModel } from '#probe/host/config-model.ts'
@@ -97,7 +97,7 @@ export async function listTargets(
   const selected = vips.filter(each => family === undefined || parseAddress(each)?.family === family)
   if (selected.length === 0) {
     const kind = family === undefined ? 'VIP' : `IPv${family} VIP`
-    const hint = [look('Check the file', `check_keepalived_config --copy ${quoteWord(config)}`)]
+    const hint = [inspect('Check the file', `check_keepalived_config --copy ${quoteWord(config)}`)]
     return failure('missing', `${quote(config)} contains no ${kind}`, hint)
   }
   return success(withoutRepeats([...hostname, ...selected]))

@@ -2,7 +2,7 @@ import { type Extras, metricsOf } from '@lvs/plugin'
 import { joinWords, quoteWord, say } from '@lvs/plugin/text'
 import { ipFor, neighbourRemoval } from '#advice/kernel.ts'
 import { keepNetwork } from '#advice/lasting.ts'
-import { type Action, elsewhere, fix, look } from '#core/action.ts'
+import { type Action, elsewhere, fix, inspect } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
 import type { About } from '#core/finding.ts'
 import { groupAlike } from '#core/group-alike.ts'
@@ -41,7 +41,7 @@ export function judgeAskedVip(verdict: Finding, own: OwnAddress | undefined, com
   if (own === undefined || verdict.state !== 'OK') return verdict
   const itself: Finding = reportAskedItself([own], 'the check has only asked itself', {
     about: { vips: [own.address] },
-    actions: [look('If it is a VIP, check this host with', command)],
+    actions: [inspect('If it is a VIP, check this host with', command)],
     metrics: metricsOf(verdict).map(each => (own.quiet ? { ...each, value: undefined } : each)),
   })
   return own.quiet ? itself : { ...itself, state: 'OK', advice: true, clients: 'nothing yet' }
@@ -61,7 +61,7 @@ export function blameOwnHost(hop: FirstHop | undefined): OwnFault | undefined {
   if (lack !== undefined) {
     const what = lack === 'no route' ? 'no route' : `a route of type ${lack}`
     const text = `this monitoring host has ${what} to ${address}, so it cannot ask`
-    return { text, hint: [elsewhere(look('Run on this host', `${ip} route show match ${address}`))] }
+    return { text, hint: [elsewhere(inspect('Run on this host', `${ip} route show match ${address}`))] }
   }
   if (hop.answersDirectly === true && route?.gateway !== undefined) {
     const text = `this monitoring host sends packets for ${address} to the router ${route.gateway}, but ${address} answers directly on ${ownLink}`
@@ -72,14 +72,16 @@ export function blameOwnHost(hop: FirstHop | undefined): OwnFault | undefined {
     const text = `this monitoring host drops its own packets for ${address}: they do not reach ${route?.device}`
     return {
       text,
-      hint: [look('Look for outgoing packets in its packet filter', 'nft list ruleset; iptables -S OUTPUT')],
+      hint: [
+        inspect('Look for outgoing packets in its packet filter', 'nft list ruleset; iptables -S OUTPUT'),
+      ],
     }
   }
   if (neighbour === undefined) return undefined
   if (route?.gateway !== undefined && isUnanswered(hop.neighbour?.state)) {
     const text = `this monitoring host gets no answer from its router ${neighbour.address} on ${neighbour.device}, so it cannot ask ${address}`
     const command = `ip -s link show ${quoteWord(neighbour.device)}`
-    return { text, hint: [elsewhere(look('Check the router, and the link of this host', command))] }
+    return { text, hint: [elsewhere(inspect('Check the router, and the link of this host', command))] }
   }
   const [mac] = hop.macs ?? []
   if (mac === undefined || neighbour.mac === undefined || hop.macs?.includes(neighbour.mac)) return undefined
@@ -95,11 +97,13 @@ export function isUnclaimed(hop: FirstHop | undefined): boolean {
 /** What to look at on this host if its route or its neighbour entry is strange, but nothing proves it wrong. */
 export function suspectOwnHost(hop: FirstHop | undefined): Action | undefined {
   if (hop?.ownLink !== undefined)
-    return elsewhere(look('Check the route of this host', `${ipFor(hop.address)} route get ${hop.address}`))
+    return elsewhere(
+      inspect('Check the route of this host', `${ipFor(hop.address)} route get ${hop.address}`),
+    )
   if (hop?.neighbour === undefined || !isPermanent(hop.neighbour.state) || hop.macs !== undefined)
     return undefined
   const command = `ip neigh show to ${hop.neighbour.address}`
-  return elsewhere(look('Check the permanent neighbour entry of this host', command))
+  return elsewhere(inspect('Check the permanent neighbour entry of this host', command))
 }
 
 /** One statement for all targets behind the same wrong route, router or entry. */
@@ -116,7 +120,7 @@ export function reportOwnNetwork(targets: readonly TargetFacts[]): Finding[] {
   })
 }
 
-export const checkBothDirectors = elsewhere(look('Run on both directors', 'check_lvs_director'))
+export const checkBothDirectors = elsewhere(inspect('Run on both directors', 'check_lvs_director'))
 
 /** What to do about a VIP that does not answer. */
 export function adviseNext(finding: Finding, targets: readonly TargetFacts[]): Finding {

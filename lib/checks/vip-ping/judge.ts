@@ -1,7 +1,7 @@
 import { atLeast, type Extras, group, type Metric, type State, state } from '@lvs/plugin'
 import { override } from '@lvs/plugin/runner'
 import { count, formatNumber, type Phrase, quoteWord, say } from '@lvs/plugin/text'
-import { elsewhere, fix, look } from '#core/action.ts'
+import { elsewhere, fix, inspect } from '#core/action.ts'
 import { parseAddress } from '#core/address.ts'
 import { type About, combineProblems } from '#core/finding.ts'
 import { askingHost, hostAt } from '#core/phrase.ts'
@@ -154,7 +154,7 @@ function judgeSilence(subject: Phrase, reply: PingReply, hop: FirstHop | undefin
   }
   if (!answersArp) return report('no-reply', say`${subject} ${silence}`, { ...facts, values: { sent } })
   // The host is up, and the network between the two works.
-  const search = look(
+  const search = inspect(
     'On the active director, find what drops packets from here',
     'check_lvs_director --firewall',
   )
@@ -170,7 +170,7 @@ function judgeUnfinished(subject: Phrase, { received }: PingReply, about: About)
 function judgeDuplicates(subject: Phrase, target: string, duplicates: number, about: About): Finding[] {
   if (duplicates === 0) return []
   const text = say`${subject} sent ${count(duplicates, 'duplicate answer')}: probably two hosts have this address`
-  const actions = [look('Run', `check_vip_conflict -H ${quoteWord(target)}`)]
+  const actions = [inspect('Run', `check_vip_conflict -H ${quoteWord(target)}`)]
   return [report('duplicates', text, { about, values: { duplicates }, actions })]
 }
 
@@ -196,7 +196,7 @@ function judgeFailure(
     say`${name} could not be pinged: ${text}`,
     {
       ...facts,
-      actions: isName ? [look('Check the name', `getent hosts ${quoteWord(target)}`)] : hint,
+      actions: isName ? [inspect('Check the name', `getent hosts ${quoteWord(target)}`)] : hint,
     },
   )
 }

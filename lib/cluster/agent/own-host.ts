@@ -4,7 +4,7 @@ import {
   elsewhere,
   formatEndpoint,
   formatService,
-  look,
+  inspect,
   unique,
   uniqueBy,
   vipsOf,
@@ -51,8 +51,8 @@ import { describeTunnelEnds, listTunnels } from './tunnels.ts'
 const nothing = describeFailure(
   'this host is neither a director nor a real server: it has no keepalived.conf, no VIP on lo, and no checks in NRPE',
   [
-    elsewhere(look('On the monitoring host, name the directors', 'lvs-checks status lvs1 lvs2 --ssh')),
-    elsewhere(look('On a real server behind NAT, run', 'check_lvs_realserver --method NAT -p PORT')),
+    elsewhere(inspect('On the monitoring host, name the directors', 'lvs-checks status lvs1 lvs2 --ssh')),
+    elsewhere(inspect('On a real server behind NAT, run', 'check_lvs_realserver --method NAT -p PORT')),
   ],
 )
 

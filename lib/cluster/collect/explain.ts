@@ -1,6 +1,15 @@
 /** Why NRPE or ssh has no answer of an agent, and what to do about it. */
 
-import { type Action, elsewhere, type Family, fix, type Hint, look, orElse, writeFor } from '@lvs/checks/core'
+import {
+  type Action,
+  elsewhere,
+  type Family,
+  fix,
+  type Hint,
+  inspect,
+  orElse,
+  writeFor,
+} from '@lvs/checks/core'
 import { admitMessage } from '@lvs/checks/parsers'
 import { type CommandResult, type Failure, failure } from '@lvs/checks/probe'
 import { overload } from '@lvs/plugin/runner'
@@ -138,7 +147,7 @@ function explainConnection(message: string, attempt: SshCall): Failure {
   if (loginRefusal.test(message)) {
     const copy: Hint = adviseLogin('Copy your key from here', 'ssh-copy-id', attempt)
     if (unreadKey === undefined) return explain('the login is refused', ...copy)
-    const check: Action = look('Check its path and its owner there', `namei -l ${quoteWord(unreadKey)}`)
+    const check: Action = inspect('Check its path and its owner there', `namei -l ${quoteWord(unreadKey)}`)
     return explain(`the monitoring host cannot read the key ${quote(unreadKey)}`, elsewhere(check))
   }
   const forServer = (command: string): string => writeFor(family, ({ sshUnit }) => `${command} ${sshUnit}`)
@@ -153,12 +162,12 @@ function explainConnection(message: string, attempt: SshCall): Failure {
   if (!/Connection (?:closed|reset)|closed by remote host/.test(message) && message.trim() !== '')
     return explain(
       `ssh reports ${admitMessage(lastLine(message))}`,
-      elsewhere(look('Read its whole message on the monitoring host', writeLogin('ssh', attempt))),
+      elsewhere(inspect('Read its whole message on the monitoring host', writeLogin('ssh', attempt))),
     )
   const [text, advice] = isDropped(message)
     ? ['it closes the connection before the login', `Look for ${dropReasons} in the log of its ssh server`]
     : ['it closes the connection', 'Read the log of its ssh server']
-  return explain(text, look(advice, forServer('journalctl -u')))
+  return explain(text, inspect(advice, forServer('journalctl -u')))
 }
 
 /** ssh does not show which host is silent. */
@@ -197,7 +206,7 @@ function explainJump(message: string, { name, destination }: Jump, attempt: SshC
   const reasons: string = isDropped(message)
     ? `Look for ${dropReasons} in the log of the jump host`
     : 'Check the jump host, and ProxyJump in the site file'
-  return explain(`${host} fails: ${text}`, elsewhere(look(reasons)))
+  return explain(`${host} fails: ${text}`, elsewhere(inspect(reasons)))
 }
 
 function repeatSetup({ siteFile = 'FILE' }: SshCall, text = 'Run as root on the monitoring host'): Action {

@@ -1,5 +1,5 @@
 /** If nothing answers, the router of the monitoring host shows on which side the fault is. */
-import { familyOf, look } from '@lvs/checks/core'
+import { familyOf, inspect } from '@lvs/checks/core'
 import { isRunning, isUnanswered } from '@lvs/checks/parsers'
 import {
   askWhoAnswers,
@@ -52,7 +52,7 @@ export async function findOwnOutage(
 
 function describeCutOff(reason: string, device: string): Snapshot['problem'] {
   const text: string = `the monitoring host is cut off: ${reason}`
-  const action = look('Check the link of the monitoring host', `ip -s link show ${quoteWord(device)}`)
+  const action = inspect('Check the link of the monitoring host', `ip -s link show ${quoteWord(device)}`)
   return { ...describeFailure(text, [action]), isCutOff: true }
 }
 

@@ -1,5 +1,5 @@
 import { minFailures, sumPresent } from '@lvs/checks/balancers'
-import { look } from '@lvs/checks/core'
+import { inspect } from '@lvs/checks/core'
 import { collectGarbage, waitAtMost } from '@lvs/checks/probe'
 import { isStarved } from '@lvs/plugin/runner'
 import { quoteWord } from '@lvs/plugin/text'
@@ -191,7 +191,7 @@ async function runRound(sources: readonly DirectorSource[], asking: AgentContext
     const layout = describeCluster(plan, sources, site)
     if (hasOnlyCopies(sources) && layout.vips.length + layout.services.length === 0)
       throw new Refusal(`${sources[0]?.copy?.path} contains no VIP and no virtual server`, [
-        look('Check the file', `check_keepalived_config --copy ${quoteWord(sources[0]?.copy?.path)}`),
+        inspect('Check the file', `check_keepalived_config --copy ${quoteWord(sources[0]?.copy?.path)}`),
       ])
     if (options.configuration) return { plan, gathered: { layout, reports: [], views: [] } }
     return { plan, gathered: await runPlan(choosePlan(plan, sources, asking), layout, asking) }

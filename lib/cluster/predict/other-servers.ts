@@ -1,6 +1,6 @@
 /** The simulation only knows keepalived. For the virtual servers of a rules file or of another program, the checks see only the table. */
 
-import { elsewhere, fix, look } from '@lvs/checks/core'
+import { elsewhere, fix, inspect } from '@lvs/checks/core'
 import type { Gap } from '@lvs/plugin'
 import type { Cluster } from '#model/cluster.ts'
 import type { Director, Service } from '#model/parts.ts'
@@ -68,9 +68,9 @@ export function doubtRemoval(cluster: Cluster, subject: Subject, isStop: boolean
   const actions = isStop
     ? [
         fix(`Give ${name} weight 0 on each director, with the program that fills the table`),
-        look('Then wait until it has no active connection', 'ipvsadm -Ln'),
+        inspect('Then wait until it has no active connection', 'ipvsadm -Ln'),
       ]
-    : [look(`Stop the service of ${name} once, at a quiet time, and watch the table`, 'ipvsadm -Ln')]
+    : [inspect(`Stop the service of ${name} once, at a quiet time, and watch the table`, 'ipvsadm -Ln')]
   const text: string = `clients of ${nameServices(services.map(({ key }) => ({ key })))} may still be sent to ${name}`
   const about = aboutServices(services, undefined, addresses)
   return [

@@ -1,6 +1,6 @@
 /** May I stop or reboot this director now? */
 
-import { type Action, daemon, elsewhere, fix, look } from '@lvs/checks/core'
+import { type Action, daemon, elsewhere, fix, inspect } from '@lvs/checks/core'
 import { joinWords, plural } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
@@ -132,8 +132,8 @@ function listSteps(cluster: Cluster, down: Prediction, last: Action, whole: Pred
   const { keepalived } = findSimulated(cluster.situation, host) ?? {}
   const isStopped = keepalived === 'stopped' || keepalived === 'host down'
   const [isReplaced, isReady] = [isAllowed(down), isAllowed(whole)]
-  const check = elsewhere(look('Make sure that another director can serve all clients'))
-  const checkReturn = elsewhere(look(`Make sure that ${host} comes back as it is`))
+  const check = elsewhere(inspect('Make sure that another director can serve all clients'))
+  const checkReturn = elsewhere(inspect(`Make sure that ${host} comes back as it is`))
   const drain: readonly Step[] = (down.steps ?? []).map(step =>
     (isStopped && isReady) || step.status === 'done' ? step : { ...step, status: 'later' },
   )

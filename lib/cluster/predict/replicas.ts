@@ -1,7 +1,7 @@
 /** A failover to a replica with old data loses writes. An earlier test of the failover does not change that. */
 
 import { adviseOnReplication } from '@lvs/checks/advice'
-import { describeReplication, elsewhere, isBroken, look } from '@lvs/checks/core'
+import { describeReplication, elsewhere, inspect, isBroken } from '@lvs/checks/core'
 import type { Gap } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
@@ -89,7 +89,7 @@ function judgeSuccession({ service, candidates }: Succession, { problems }: Clus
   const about = aboutServices([service], director)
   const target: string = nameService(service)
   if (broken.length === 0)
-    return cannotPredict(because, [look('Wait until it replicates, and ask again')], {
+    return cannotPredict(because, [inspect('Wait until it replicates, and ask again')], {
       text: `it is unknown whether ${target} keeps its newest data`,
       about,
       values: { reason: 'replica not ready', director },

@@ -1,6 +1,6 @@
 /** May I restart keepalived on this director now? */
 
-import { daemon, elsewhere, fix, look } from '@lvs/checks/core'
+import { daemon, elsewhere, fix, inspect } from '@lvs/checks/core'
 import type { VipCourse } from '@lvs/checks/simulation'
 import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
@@ -139,11 +139,11 @@ function judgeRemoved({ question: { host }, vips, services }: Prediction, cluste
 function listSteps(prediction: Prediction, cluster: Cluster): Step[] {
   const { host } = prediction.question
   const isReady = isAllowed(prediction)
-  const check = elsewhere(look('Make sure that clients are served during the restart, and afterwards'))
+  const check = elsewhere(inspect('Make sure that clients are served during the restart, and afterwards'))
   const restart = fitToHost(cluster, host, fix(`On ${host}, restart keepalived`, daemon.planned('restart')))
   return [
     { status: markCondition(isReady, cluster), action: check },
     { status: isReady ? 'next' : 'later', action: restart },
-    { status: 'later', action: elsewhere(look('Check the cluster', 'lvs-checks status')) },
+    { status: 'later', action: elsewhere(inspect('Check the cluster', 'lvs-checks status')) },
   ]
 }

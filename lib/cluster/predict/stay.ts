@@ -1,7 +1,7 @@
 /** Why a VIP stays on a director where its service fails, or would do so: the reason, its sentence and its advice. */
 
 import { explainObstacle, nameTrackers, type Subject } from '@lvs/checks/advice'
-import { type Action, describeAge, fix, look } from '@lvs/checks/core'
+import { type Action, describeAge, fix, inspect } from '@lvs/checks/core'
 import type { Refusal } from '@lvs/checks/parsers'
 import type { Deafness, Obstacle } from '@lvs/checks/simulation'
 import { formatPhrase, plural } from '@lvs/plugin/text'
@@ -126,7 +126,7 @@ export function explainRefusal(program: string, refusal: Refusal = 'cannot start
     case 'cannot start':
       return [
         `${program} cannot start`,
-        look(`Check that ${program} and the program in its first line exist`),
+        inspect(`Check that ${program} and the program in its first line exist`),
       ]
   }
 }
@@ -141,7 +141,7 @@ function describeDeafness({ director, sender, reason, own, theirs }: Obstacle & 
   if (reason === 'packet filter')
     return [
       `a packet filter keeps the adverts of ${sender} from ${director}`,
-      look('Find its rule on the directors', 'lvs-checks status'),
+      inspect('Find its rule on the directors', 'lvs-checks status'),
     ]
   if (reason === 'unicast_peer')
     return [

@@ -8,7 +8,7 @@ import {
   describeAge,
   elsewhere,
   fix,
-  look,
+  inspect,
   type Mark,
   shortenKey,
   unique,
@@ -57,7 +57,7 @@ export function aboutServices(
   }
 }
 
-export const findCause: Action = look('Find the cause', 'lvs-checks status')
+export const findCause: Action = inspect('Find the cause', 'lvs-checks status')
 
 /** A prediction is not a finding, so no reporter adds the lasting step. */
 export function setOnDirectors(settings: readonly Setting[], text = 'Run on all directors'): Action[] {
@@ -67,7 +67,7 @@ export function setOnDirectors(settings: readonly Setting[], text = 'Run on all 
 export const expireTemplates: Action[] = setOnDirectors([['net.ipv4.vs.expire_quiescent_template', 1]])
 
 export function checkDrift(director: string): Action {
-  return elsewhere(look(`On ${director}, run`, 'check_ipvs_drift'))
+  return elsewhere(inspect(`On ${director}, run`, 'check_ipvs_drift'))
 }
 
 /** Writes the command for the container or the unit of keepalived on this director. */
@@ -105,11 +105,11 @@ export function adviseUpgrade(hosts: string): Action {
 }
 
 export function findCauseOn(director: string): Action {
-  return look(`Find the cause on ${director}`, 'lvs-checks status')
+  return inspect(`Find the cause on ${director}`, 'lvs-checks status')
 }
 
 export function checkLogAccess(director: string): Action {
-  return look(`Find out on ${director} why the agent has no log`, 'lvs-checks permissions')
+  return inspect(`Find out on ${director} why the agent has no log`, 'lvs-checks permissions')
 }
 
 export function describeUnknownHolder(names: string): string {

@@ -5,7 +5,7 @@ import {
   fix,
   formatEndpoint,
   groupAlike,
-  look,
+  inspect,
   type NonEmpty,
   orderBy,
   runCommand,
@@ -74,7 +74,7 @@ export function judgeCertificates(cluster: Cluster): Finding {
     const subject: string = unknown ? `the certificate of ${namePlace(unknown, cluster)}` : 'any certificate'
     const status: string = writeCommandLine('status', cluster.naming)
     return state('UNKNOWN', makeRobust(`The check cannot see ${subject}`), {
-      actions: [look('Look for the reason on the monitoring host', status)],
+      actions: [inspect('Look for the reason on the monitoring host', status)],
     })
   }
   const old: RatedCertificate[] = rated.filter(({ time }) => time !== cluster.ended)

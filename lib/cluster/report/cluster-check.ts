@@ -1,4 +1,4 @@
-import { type Action, aboutAll, look } from '@lvs/checks/core'
+import { type Action, aboutAll, inspect } from '@lvs/checks/core'
 import { group, type Metric, state } from '@lvs/plugin'
 import { count, fitsFirstLine, formatAction, withVerb } from '@lvs/plugin/text'
 import { type Cluster, waitForLasting } from '#model/cluster.ts'
@@ -100,7 +100,7 @@ function reportCause(fault: Fault, summary: Summary, prefix: string = ''): Findi
 /** A pipe would begin the perfdata. */
 function listActions(fault: Fault, { cluster: { naming }, explain }: Summary): Action[] {
   return explain(fault).steps.map(({ action }) =>
-    action.command?.includes('|') ? look(writeStep(action, writeCommandLine('status', naming))) : action,
+    action.command?.includes('|') ? inspect(writeStep(action, writeCommandLine('status', naming))) : action,
   )
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { look } from '../../../lib/checks/core/action.ts'
+import { inspect } from '../../../lib/checks/core/action.ts'
 import { check } from '../../../lib/checks/ipvs-drift/check.ts'
 import { failure } from '../../../lib/checks/probe/outcome.ts'
 import { gatherOn, type Host, makeHost } from '../../support/drift.ts'
@@ -220,7 +220,7 @@ describe('no table', () => {
 
   test('the user may not read it', async () => {
     const denied = failure('denied', 'cannot read /proc/net/ip_vs: permission denied', [
-      look('Show its permissions', 'ls -l'),
+      inspect('Show its permissions', 'ls -l'),
     ])
     const { finding } = await lookAt({ files: { '/proc/net/ip_vs': denied, '/proc/net/dev': 'x' } })
     expect(finding).toMatchObject({

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { look } from '../../../lib/checks/core/action.ts'
+import { inspect } from '../../../lib/checks/core/action.ts'
 import type {
   DirectorFacts,
   ExpectedInstance,
@@ -34,7 +34,7 @@ export const day = 86_400
 export const died = {
   id: 'child-died',
   text: 'child process 30 died',
-  hint: [look('Find the cause', 'dmesg -T')],
+  hint: [inspect('Find the cause', 'dmesg -T')],
 } as const
 export const main = '/etc/keepalived/keepalived.conf'
 export const changed = '/etc/keepalived/web.conf'
@@ -172,7 +172,7 @@ export function withFailedScript(
         since: time,
         time,
       },
-      hint: [look('Find the script', `grep -r ${name} /etc/keepalived`)],
+      hint: [inspect('Find the script', `grep -r ${name} /etc/keepalived`)],
     })
     if (facts.expected.ok) {
       const [first] = facts.expected.value.instances
@@ -250,7 +250,9 @@ export function withFaultCause(id: 'fault-cause' | 'tracking-lost', subject: str
     const logged = ['tracked process', 'nginx'].filter(each => each !== subject)
     const about = { state: 'critical', lasts: true, count: 1, since: time, time } as const
     const log = known(facts.log)
-    log.lasting = [{ id, subject, text, logged, hint: [look('Find the process', 'ps -C nginx')], ...about }]
+    log.lasting = [
+      { id, subject, text, logged, hint: [inspect('Find the process', 'ps -C nginx')], ...about },
+    ]
   }
 }
 

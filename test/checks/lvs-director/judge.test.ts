@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { look } from '../../../lib/checks/core/action.ts'
+import { inspect } from '../../../lib/checks/core/action.ts'
 import { check } from '../../../lib/checks/lvs-director/check.ts'
 import type { GlobalModel } from '../../../lib/checks/parsers/keepalived/model.ts'
 import { success } from '../../../lib/checks/probe/outcome.ts'
@@ -134,7 +134,7 @@ test('a log that nobody writes: nothing is said about the errors in it', async (
   const silence = {
     cause: 'full' as const,
     text: 'the file system of /var/log is full',
-    hint: [look('Find out what fills it', 'df -h /var/log')],
+    hint: [inspect('Find out what fills it', 'df -h /var/log')],
   }
   const { finding, perfdata } = await runScenario(check, { facts: master(logged({ silence })) })
   const texts = finding.children.map(({ text }) => text).join('\n')

@@ -1,4 +1,4 @@
-import { fix, look } from '../../../lib/checks/core/action.ts'
+import { fix, inspect } from '../../../lib/checks/core/action.ts'
 import type { logRules } from '../../../lib/checks/lvs-director/log/rules.ts'
 import { failure } from '../../../lib/checks/probe/outcome.ts'
 import {
@@ -278,7 +278,7 @@ export const logProblems: Record<keyof typeof logRules, Record<string, Problem>>
           silence: {
             cause: 'full',
             text: 'the file system of /var/log is full',
-            hint: [look('Find out what fills it', 'df -h /var/log; du -xh --threshold=100M /var')],
+            hint: [inspect('Find out what fills it', 'df -h /var/log; du -xh --threshold=100M /var')],
           },
         }),
       ),

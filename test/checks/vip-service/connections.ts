@@ -1,4 +1,4 @@
-import { look } from '../../../lib/checks/core/action.ts'
+import { inspect } from '../../../lib/checks/core/action.ts'
 import { failure } from '../../../lib/checks/probe/outcome.ts'
 import type { HttpAttempt } from '../../../lib/checks/vip-service/facts.ts'
 import type { Scenario } from '../../support/scenario.ts'
@@ -12,7 +12,7 @@ export const slow = page({ totalMs: 1_500 })
 export const unresolved: HttpAttempt = {
   endpoint,
   hops: [],
-  trouble: failure('unresolved', 'the name has no address', [look('Check the name', 'getent hosts x')]),
+  trouble: failure('unresolved', 'the name has no address', [inspect('Check the name', 'getent hosts x')]),
 }
 export const times = (number: number, attempt: HttpAttempt) => Array.from({ length: number }, () => attempt)
 

@@ -1,7 +1,7 @@
 /** The state of each server according to the log, for a HAProxy without statistics. */
 
 import type { Deadline } from '@lvs/plugin'
-import { look } from '#core/action.ts'
+import { inspect } from '#core/action.ts'
 import { limits } from '#core/limits.ts'
 import { advisePermissions } from '#probe/files/grant-access.ts'
 import { noteGap } from '#probe/gaps.ts'
@@ -72,7 +72,7 @@ export async function readLoggedStates(
     const isClosed: boolean = proxy.unit !== undefined && journal.length === 0 && probes.door === undefined
     const hint =
       refusal?.hint ??
-      (isClosed ? advisePermissions() : [look('Give it a stats socket', 'lvs-checks docs back-ends')])
+      (isClosed ? advisePermissions() : [inspect('Give it a stats socket', 'lvs-checks docs back-ends')])
     const text: string = 'this user gets neither its statistics, nor its log since its start'
     noteGap('the health checks of HAProxy', failure('denied', text, hint), probes)
   }

@@ -1,7 +1,7 @@
 /** The traffic of the pools and servers of HAProxy. Its counters are cheap and complete, but its log shows more. */
 
 import type { Deadline } from '@lvs/plugin'
-import { look } from '#core/action.ts'
+import { inspect } from '#core/action.ts'
 import { limits } from '#core/limits.ts'
 import { type Failure, failure } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
@@ -38,7 +38,7 @@ import type { HaproxyState } from './state.ts'
 /** A smaller share of failures is not worth more of the log. */
 const suspiciousShare: number = 0.01
 const silentLog: Failure = failure('missing', 'it has none of the requests that HAProxy has counted', [
-  look('Check that syslog runs, that its disk has space, and that HAProxy logs its requests'),
+  inspect('Check that syslog runs, that its disk has space, and that HAProxy logs its requests'),
 ])
 
 export function addTraffic(

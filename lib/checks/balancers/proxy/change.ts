@@ -1,7 +1,7 @@
 /** Would the proxy start with the files that are on its disk? The check only asks if they are newer than the process. */
 
 import { type Deadline, withinSeconds } from '@lvs/plugin'
-import { type Hint, look } from '#core/action.ts'
+import { type Hint, inspect } from '#core/action.ts'
 import { findConfigError } from '#parsers/foreign/errors.ts'
 import { noteGap } from '#probe/gaps.ts'
 import { readLastReload } from '#probe/host/systemd.ts'
@@ -77,7 +77,7 @@ export async function testChange(
   ])
   if (found !== undefined && usesEnvironment) {
     const text: string = 'their test fails, but it lacks the environment variables that they use'
-    const hint: Hint = [look('Set the variables of its service, then run as root', test)]
+    const hint: Hint = [inspect('Set the variables of its service, then run as root', test)]
     noteGap(`the changed files of ${proxy.name}`, failure('missing', text, hint), probes)
   }
   const cause: string | undefined =
@@ -96,7 +96,7 @@ async function runTest(
   probes: Probes,
   deadline: Deadline,
 ): Promise<string | undefined> {
-  const byHand: Hint = [look('Run as root', test)]
+  const byHand: Hint = [inspect('Run as root', test)]
   if (probes.door !== undefined && runsCode) {
     noteGap(`the changed files of ${name}`, failure('denied', 'their test would run scripts', byHand), probes)
     return undefined

@@ -1,7 +1,7 @@
 /** The kernel spreads the clients of a port over all its sockets. So an old proxy that has missed its end still gets some. */
 
 import type { Deadline } from '@lvs/plugin'
-import { look } from '#core/action.ts'
+import { inspect } from '#core/action.ts'
 import { parseAddress } from '#core/address.ts'
 import type { Listener } from '#parsers/host/parse-sockets.ts'
 import { isWildcard } from '#parsers/host/socket.ts'
@@ -43,7 +43,11 @@ export async function findRivals(
   // Only a port with several sockets can have several owners.
   if (new Set(hidden.map(({ address, port }) => `${address} ${port}`)).size < hidden.length) {
     const text: string = 'a port has several sockets, but this user does not see their processes'
-    noteGap('whether a proxy runs twice', failure('denied', text, [look('Run as root', 'ss -lntp')]), probes)
+    noteGap(
+      'whether a proxy runs twice',
+      failure('denied', text, [inspect('Run as root', 'ss -lntp')]),
+      probes,
+    )
   }
   const has = ({ members }: Family, { processes }: Listener): boolean =>
     processes.some(({ pid }) => members.includes(pid))

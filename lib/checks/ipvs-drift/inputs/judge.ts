@@ -1,5 +1,5 @@
 import { count, formatCount, quoteWord } from '@lvs/plugin/text'
-import { fix, look } from '#core/action.ts'
+import { fix, inspect } from '#core/action.ts'
 import { rulesFiles } from '#core/systems.ts'
 import type { Finding } from '#findings.ts'
 import type { Failure } from '#probe/outcome.ts'
@@ -13,7 +13,7 @@ const shownErrors = 3
 
 /** Errors that may hide a virtual server or a real server, which makes the comparison incomplete. */
 export function judgeErrors({ errors }: ExpectedFacts, config: string): Finding[] {
-  const advice = [look('Show all errors', `check_keepalived_config --config ${quoteWord(config)}`)]
+  const advice = [inspect('Show all errors', `check_keepalived_config --config ${quoteWord(config)}`)]
   const findings = errors.slice(0, shownErrors).map(({ rule, text, mark, hint = advice }) => {
     const span = mark && { file: mark.file, line: mark.line, column: mark.column }
     const values = { error: rule, line: mark?.line }
@@ -61,9 +61,9 @@ export function judgeNothing(
   const isFiltered = options['virtual-server'].length > 0 || options.ignore.length > 0
   const text = `${origin === 'table' ? 'the IPVS table' : config} has no virtual server${isFiltered ? ' that --virtual-server and --ignore select' : ''}`
   const actions = [
-    ...(conditional ? [look(`Check --config-id: lines with @ID were read for ${configId}`)] : []),
+    ...(conditional ? [inspect(`Check --config-id: lines with @ID were read for ${configId}`)] : []),
     ...(origin === 'table' && !isFiltered
-      ? [look('Check the program that fills the table, such as ldirectord')]
+      ? [inspect('Check the program that fills the table, such as ldirectord')]
       : []),
   ]
   return report('nothing-configured', text, { values: { config, isFiltered }, actions })

@@ -1,7 +1,7 @@
 import { judgeMetric } from '@lvs/plugin'
 import { countOmitted, perfdataLimit } from '@lvs/plugin/runner'
 import { count, formatSize, say } from '@lvs/plugin/text'
-import { fix, look } from '#core/action.ts'
+import { fix, inspect } from '#core/action.ts'
 import { joinAlike, withoutMetrics } from '#core/finding.ts'
 import { hostAt } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
@@ -45,7 +45,7 @@ function reportReading({ kind, drift, server, metric }: Reading): Finding {
   const name: string = nameService(service)
   const about = aboutServices([drift], server && [server.address])
   const values = { found: metric.value }
-  const actions = [look('See its real servers', 'ipvsadm -Ln')]
+  const actions = [inspect('See its real servers', 'ipvsadm -Ln')]
   const facts = { about, values, actions, metric }
   // The root of the result has all metrics.
   if (kind === 'up') return withoutMetrics(report('servers-up', `${name} has ${describeUp(drift)}`, facts))

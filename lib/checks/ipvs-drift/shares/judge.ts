@@ -1,5 +1,5 @@
 import { count, type Phrase, plural, say } from '@lvs/plugin/text'
-import { fix, type Hint, look } from '#core/action.ts'
+import { fix, type Hint, inspect } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import type { Mark } from '#core/mark.ts'
@@ -87,7 +87,7 @@ function explainSkew(
       return {
         reason: say`, and gets all new ones: ${drift.found?.scheduler ?? ''} skips ${listPhrases(others, 2)}, although ${plural(others.length, 'its weight is', 'their weights are')} above 0`,
         actions: [
-          look('Look for a limit of connections', 'ipvsadm -Ln --thresholds'),
+          inspect('Look for a limit of connections', 'ipvsadm -Ln --thresholds'),
           undo(idle.flatMap(pair => restoreServer({ drift, pair }))),
         ],
       }

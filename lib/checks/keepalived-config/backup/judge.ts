@@ -1,6 +1,6 @@
 import { alerts, type Metric, state } from '@lvs/plugin'
 import { describeRange, quoteWord } from '@lvs/plugin/text'
-import { fix, look } from '#core/action.ts'
+import { fix, inspect } from '#core/action.ts'
 import { describeDays } from '#core/days.ts'
 import type { Finding } from '#findings.ts'
 import type { Failure } from '#probe/outcome.ts'
@@ -21,7 +21,7 @@ function judgeFailure(backup: string, { kind, text, hint }: Failure): Finding {
   const values = { backup }
   if (kind !== 'missing')
     return report('backup-unreadable', `the backup is unknown: ${text}`, { values, actions: hint })
-  const actions = [look('Check the job that writes this backup')]
+  const actions = [inspect('Check the job that writes this backup')]
   return report('backup-missing', `backup ${backup} does not exist`, { values, actions })
 }
 
@@ -40,7 +40,7 @@ function judgeCopy({ path, backup, answer }: BackupFact): Finding {
   const text = `${subject} differs from the file in use, from line ${line} on`
   return report('backup-differs', text, {
     values: { backup, line },
-    actions: [look('Compare them', `diff ${quoteWord(backup)} ${quoteWord(path)}`)],
+    actions: [inspect('Compare them', `diff ${quoteWord(backup)} ${quoteWord(path)}`)],
   })
 }
 

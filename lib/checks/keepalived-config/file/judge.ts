@@ -1,5 +1,5 @@
 import { count, joinWords, say } from '@lvs/plugin/text'
-import { fix, look } from '#core/action.ts'
+import { fix, inspect } from '#core/action.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import type { Failure } from '#probe/outcome.ts'
@@ -55,7 +55,7 @@ export function judgeId(
   if (given === undefined && lines > 0) return []
   const text = say`${path} has lines for ${joinWords(words, 10)}, but none for ${configId}${given === undefined ? say`, the name of ${thisHost}` : ''}`
   const actions = [
-    look('Find the id (-i) of keepalived', 'ps -C keepalived -o args='),
+    inspect('Find the id (-i) of keepalived', 'ps -C keepalived -o args='),
     fix('Use it as --config-id'),
   ]
   return [report('config-id', text, { values: { configId }, actions })]

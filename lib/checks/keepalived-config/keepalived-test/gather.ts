@@ -1,7 +1,7 @@
 import { posix } from 'node:path'
 import type { Deadline } from '@lvs/plugin'
 import { clean, formatSize, quoteWord, shorten } from '@lvs/plugin/text'
-import { fix, look } from '#core/action.ts'
+import { fix, inspect } from '#core/action.ts'
 import { parseAddress } from '#core/address.ts'
 import { listLimit } from '#core/finding.ts'
 import { outputLimits } from '#core/limits.ts'
@@ -46,7 +46,7 @@ export async function runTest(
   const { exitCode, signal, stdout, stderr, cut } = outcome.value
   if (cut)
     return failure('malformed', `its output is longer than the limit of ${formatSize(outputLimits.other)}`, [
-      look('Run it by hand', 'keepalived -t'),
+      inspect('Run it by hand', 'keepalived -t'),
     ])
   const messages = readMessages(`${stdout}\n${stderr}`, path)
   const unreported = findUnreported(messages, [...config.diagnostics, ...ofHost], path, config, copy)
@@ -172,7 +172,9 @@ function toDiagnostic({ line, file, text }: TestMessage, path: string): ConfigDi
     rule: 'keepalived-says',
     text: `keepalived -t reports: ${shown}`,
     values: { message: shown },
-    ...(shown !== text && { hint: [look('Read its whole message', `keepalived -t -f ${quoteWord(path)}`)] }),
+    ...(shown !== text && {
+      hint: [inspect('Read its whole message', `keepalived -t -f ${quoteWord(path)}`)],
+    }),
     mark: line ? { file: file ?? path, line, column: 1, length: 1 } : undefined,
   }
 }

@@ -1,5 +1,5 @@
 import { state } from '@lvs/plugin'
-import { look } from '#core/action.ts'
+import { inspect } from '#core/action.ts'
 import type { Finding } from '#findings.ts'
 import type { Outcome } from '#probe/outcome.ts'
 import type { TestFacts } from '../facts.ts'
@@ -28,7 +28,7 @@ export function judgeTest(test: Outcome<TestFacts>, hasMistakes: boolean): Findi
   }
   if (signal !== undefined) {
     const text = `${signal} ended keepalived -t while it read the configuration`
-    const actions = [look('Check how far it gets', 'keepalived -t -D')]
+    const actions = [inspect('Check how far it gets', 'keepalived -t -D')]
     return [report('keepalived-test-failed', text, { values: { signal }, actions })]
   }
   if (remarks.length > 0) return remarks.map(toFinding)

@@ -1,6 +1,6 @@
 import { group, type Metric, state } from '@lvs/plugin'
 import { formatNumber, type Phrase, quoteWord, say } from '@lvs/plugin/text'
-import { elsewhere, fix, look } from '#core/action.ts'
+import { elsewhere, fix, inspect } from '#core/action.ts'
 import { parseAddress } from '#core/address.ts'
 import type { About } from '#core/finding.ts'
 import { hostAt } from '#core/phrase.ts'
@@ -50,15 +50,17 @@ function judgeHost(facts: RemoteFacts, host: string): Finding {
     if (firstHop?.answersArp === true) {
       const text = say`${name} answers ARP, but neither ping nor port ${port} (${connection.text})`
       const actions = [
-        elsewhere(look('On its console, find what drops packets from here', 'check_lvs_director --firewall')),
+        elsewhere(
+          inspect('On its console, find what drops packets from here', 'check_lvs_director --firewall'),
+        ),
       ]
       return report('host-silent', text, { ...silence, actions })
     }
     const text = say`${name} is down or cut off: it answers neither ping nor port ${port} (${connection.text})`
     const ask = `ping ${quoteWord(host)}; arping ${quoteWord(host)}`
     const actions = [
-      look('From a host of its network, run', ask),
-      look('Check its console and its power'),
+      inspect('From a host of its network, run', ask),
+      inspect('Check its console and its power'),
     ].map(elsewhere)
     return report('host-down', text, { ...silence, actions, observed: { isUp: false } })
   }
@@ -74,17 +76,17 @@ function judgeHost(facts: RemoteFacts, host: string): Finding {
   return others.length === 0 ? first : group(`${host} is up`, problems)
 }
 
-const checkFilter = elsewhere(look('On the director, check the packet filter', 'nft list ruleset'))
+const checkFilter = elsewhere(inspect('On the director, check the packet filter', 'nft list ruleset'))
 
 function reportSilence(name: Phrase, about: About, { ping, port }: RemoteFacts, refuses: boolean): Finding {
   const answer = refuses ? `refuses connections to port ${port}, so it is up` : `port ${port} is open`
   const text = say`${name} does not answer ping${ping.ok ? '' : ` (${ping.text})`}, but ${answer}`
-  const actions = [checkFilter, look('Check the kernel', 'sysctl net.ipv4.icmp_echo_ignore_all')]
+  const actions = [checkFilter, inspect('Check the kernel', 'sysctl net.ipv4.icmp_echo_ignore_all')]
   return report('no-ping-reply', text, { about, values: { port }, actions })
 }
 
 function reportPort(name: Phrase, about: About, port: number, { kind, text }: Failure): Finding {
-  const checkListeners = elsewhere(look('On the director, check what listens', `ss -ltn sport = :${port}`))
+  const checkListeners = elsewhere(inspect('On the director, check what listens', `ss -ltn sport = :${port}`))
   return report('port-closed', say`${name} is up, but port ${port} is not open: ${text}`, {
     about,
     values: { port, reason: kind },

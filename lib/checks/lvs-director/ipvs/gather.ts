@@ -1,5 +1,5 @@
 import { quoteWord } from '@lvs/plugin/text'
-import { look } from '#core/action.ts'
+import { inspect } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
 import { sumOf } from '#core/lists.ts'
 import { formats } from '#parsers/host/formats.ts'
@@ -29,7 +29,7 @@ export async function gatherTable(
   if (!table.ok) return { ipvs: table }
   if (place === 'unseen' && table.value !== 'no-module') {
     const text = `it is in the network namespace ${namespace} (net_namespace_ipvs)`
-    const hint = [look('Run the check there', `ip netns exec ${quoteWord(namespace)} check_lvs_director`)]
+    const hint = [inspect('Run the check there', `ip netns exec ${quoteWord(namespace)} check_lvs_director`)]
     return { ipvs: failure('denied', text, hint) }
   }
   const path = `${netFolder(pid)}/ip_vs`

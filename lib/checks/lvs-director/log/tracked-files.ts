@@ -1,5 +1,5 @@
 import { quoteWord } from '@lvs/plugin/text'
-import { daemon, fix, look } from '#core/action.ts'
+import { daemon, fix, inspect } from '#core/action.ts'
 import type { Tracker } from '#parsers/keepalived/candidate.ts'
 import type { Cause, Trouble } from '#parsers/log/event.ts'
 import type { Step } from '#parsers/log/role-history.ts'
@@ -100,7 +100,7 @@ function describeFault({ instance, last }: InstanceLog, { name, path, value }: T
     state: 'critical',
     text: `the tracked file ${name} (${path}) contains ${value}`,
     logged: ['tracked file', name],
-    hint: [look('Find out who wrote it, and why', daemon.inFiles(`ls -l ${quoteWord(path)}`)), reset],
+    hint: [inspect('Find out who wrote it, and why', daemon.inFiles(`ls -l ${quoteWord(path)}`)), reset],
     count: 1,
     lasts: true,
     since: last?.time,

@@ -1,6 +1,6 @@
 import { plural } from '@lvs/plugin/text'
 import { commandToSet, keepNetwork, keepSysctls, type Setting, setSysctls } from '#advice/lasting.ts'
-import { type Action, elsewhere, fix, joinCommands, look, runCommand } from '#core/action.ts'
+import { type Action, elsewhere, fix, inspect, joinCommands, runCommand } from '#core/action.ts'
 import { addressesOf, familyOf, fullLength } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import type { Finding } from '#findings.ts'
@@ -46,7 +46,7 @@ function needsArp(name: string, vips: readonly Vip[], facts: LocalFacts): boolea
 }
 
 const askNetwork: Action = elsewhere(
-  look('Or ask on a director who answers', 'check_vip_conflict --config /etc/keepalived/keepalived.conf'),
+  inspect('Or ask on a director who answers', 'check_vip_conflict --config /etc/keepalived/keepalived.conf'),
 )
 
 function reportAnswers(

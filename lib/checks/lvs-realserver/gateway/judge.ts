@@ -2,7 +2,7 @@ import { joinWords, quoteWord, say } from '@lvs/plugin/text'
 import { forecast } from '#advice/forecast.ts'
 import { cuttingRoute, ipFor, neighbourRemoval, showSnat } from '#advice/kernel.ts'
 import { keepNetwork } from '#advice/lasting.ts'
-import { type Action, elsewhere, fix, look, orElse, runCommand } from '#core/action.ts'
+import { type Action, elsewhere, fix, inspect, orElse, runCommand } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
 import { thisHost } from '#core/phrase.ts'
 import { isInSubnet } from '#core/subnet.ts'
@@ -149,7 +149,7 @@ function judgeDetours(paths: readonly ClientPath[], expected: readonly string[])
       expected.some(each => isInSubnet(each, network, Number(prefix)))
     const action =
       special === undefined || isOwnNetwork
-        ? look('Find the rule that leads there', `${ip} rule; ${ip} route get ${client} from ${served}`)
+        ? inspect('Find the rule that leads there', `${ip} rule; ${ip} route get ${client} from ${served}`)
         : keepNetwork(
             fix(
               'Remove the route',
@@ -179,7 +179,7 @@ function reportOwnAddress(subject: Subject, route: DefaultRoute | undefined): Fi
 }
 
 const checkSnat: Action = elsewhere(
-  look('If the directors should use SNAT or MASQUERADE, check it on the active one', showSnat),
+  inspect('If the directors should use SNAT or MASQUERADE, check it on the active one', showSnat),
 )
 
 /** @param isSeen clients wait for their answers. Otherwise SNAT may still serve them */

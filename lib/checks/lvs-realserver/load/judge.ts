@@ -1,6 +1,6 @@
 import { type Metric, worstFirst } from '@lvs/plugin'
 import { count, formatNumber } from '@lvs/plugin/text'
-import { look } from '#core/action.ts'
+import { inspect } from '#core/action.ts'
 import type { Finding } from '#findings.ts'
 import type { LocalFacts } from '../facts.ts'
 import type { RealServerOptions } from '../options.ts'
@@ -32,7 +32,7 @@ export function judgeLoad({ load }: LocalFacts, metrics: readonly Metric[]): Fin
       ? [report('load-unreadable', `the load is unknown: ${load.text}`, { actions: load.hint })]
       : []
   }
-  const actions = [look('Find the busy processes', 'ps -eo pcpu,stat,comm --sort=-pcpu')]
+  const actions = [inspect('Find the busy processes', 'ps -eo pcpu,stat,comm --sort=-pcpu')]
   const found = metrics.map((metric, at): Finding => {
     const minutes = periods[at]
     const text = `the load per core is ${formatNumber(metric.value ?? 0)} over ${minutes} min (${count(load.value.cores, 'core')})`

@@ -4,7 +4,7 @@ import { formatPhrase, joinWords, quoteWord, say, withVerb } from '@lvs/plugin/t
 import { withoutForecast } from '#advice/forecast.ts'
 import { formatLogCommand } from '#balancers/balancers.ts'
 import { describeSkipped } from '#balancers/program.ts'
-import { fix, look } from '#core/action.ts'
+import { fix, inspect } from '#core/action.ts'
 import { thisHost } from '#core/phrase.ts'
 import { shortenKey } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
@@ -87,7 +87,7 @@ function judgeUnseen(services: readonly OwnService[], facts: LocalFacts): Findin
   const actions = [
     ownNamespace === undefined
       ? fix('Run the check in that namespace')
-      : look('Run the check there', command),
+      : inspect('Run the check there', command),
   ]
   const text = `${subject}: keepalived has its own network namespace`
   return [reportSockets('sockets-unreadable', text, { about, values, actions })]
@@ -150,7 +150,7 @@ function addLoggedError(finding: Finding, { programs = [] }: LocalFacts): Findin
     actions:
       log === undefined
         ? finding.actions
-        : [look('Read the whole error', `sudo ${log}`), ...(finding.actions ?? []).slice(0, 1)],
+        : [inspect('Read the whole error', `sudo ${log}`), ...(finding.actions ?? []).slice(0, 1)],
   }
 }
 

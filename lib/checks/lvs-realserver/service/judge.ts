@@ -1,7 +1,7 @@
 import { count, joinWords, plural, say } from '@lvs/plugin/text'
 import { forecast } from '#advice/forecast.ts'
 import { setSysctls } from '#advice/lasting.ts'
-import { fix, look } from '#core/action.ts'
+import { fix, inspect } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
 import { joinAlike } from '#core/finding.ts'
 import { groupAlike } from '#core/group-alike.ts'
@@ -103,8 +103,8 @@ export function judgeQueues(
       actions: program?.suspended
         ? [fix('Let it continue', `kill -CONT ${program.suspended.join(' ')}`)]
         : [
-            look('Find the process', `sudo ss -lntp ${filter}`),
-            look('Check whether it is among those that are stopped or wait for a disk', 'pgrep -a -r D,T'),
+            inspect('Find the process', `sudo ss -lntp ${filter}`),
+            inspect('Check whether it is among those that are stopped or wait for a disk', 'pgrep -a -r D,T'),
           ],
     }),
   ]

@@ -1,7 +1,7 @@
 import { joinWords, quoteWord } from '@lvs/plugin/text'
 import { allowAbsent } from '#advice/kernel.ts'
 import { commandToStart } from '#advice/lasting.ts'
-import { type Action, fix, look, runCommand } from '#core/action.ts'
+import { type Action, fix, inspect, runCommand } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'
 import type { ServicePort } from '#core/service.ts'
 import type { Unit } from '#probe/host/idle-units.ts'
@@ -45,8 +45,8 @@ export function explainClosed(
   const failed = units.flatMap(({ unit, state }) => (state === 'failed' ? unit : []))
   const find =
     failed.length === 0
-      ? look('Check whether it has failed', 'systemctl --failed')
-      : look(`Check whether it is one of the failed units (${joinWords(failed, 3)})`, 'systemctl --failed')
+      ? inspect('Check whether it has failed', 'systemctl --failed')
+      : inspect(`Check whether it is one of the failed units (${joinWords(failed, 3)})`, 'systemctl --failed')
   return { reason: '', actions: [fix('Start the service, or add this port to its settings'), find] }
 }
 
@@ -84,7 +84,7 @@ function adviseUnit(own: Unit, vips: readonly string[]): Action[] {
     : []
   if (absent.length > 0) return [allowAbsent(absent, again)]
   return [
-    look('Read why it has failed', `journalctl -n 30 -u ${quoteWord(unit)}`),
+    inspect('Read why it has failed', `journalctl -n 30 -u ${quoteWord(unit)}`),
     fix('Fix that, then start it', again),
   ]
 }

@@ -1,7 +1,7 @@
 import { state } from '@lvs/plugin'
 import { quoteWord } from '@lvs/plugin/text'
 import { describeFlaw, fixFlaw } from '#advice/script-flaw.ts'
-import { look } from '#core/action.ts'
+import { inspect } from '#core/action.ts'
 import type { Finding } from '#findings.ts'
 import { judgeBackup } from '#keepalived-config/backup/judge.ts'
 import type { ScriptFacts } from '../facts.ts'
@@ -14,7 +14,7 @@ export function judgeScript(facts: ScriptFacts | undefined, options: RealServerO
   const { path, script, backups } = facts
   const values = { script: path }
   if (!script.ok && script.kind === 'missing') {
-    const actions = [look('Check the path', `ls -l ${quoteWord(path)}`)]
+    const actions = [inspect('Check the path', `ls -l ${quoteWord(path)}`)]
     return [report('vip-script-missing', `the VIP script ${path} does not exist`, { values, actions })]
   }
   if (!script.ok) {

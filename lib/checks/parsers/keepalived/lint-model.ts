@@ -1,5 +1,5 @@
 import { quoteWord } from '@lvs/plugin/text'
-import { daemon, fix, look } from '#core/action.ts'
+import { daemon, fix, inspect } from '#core/action.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
 import type { Diagnostic } from './diagnostic.ts'
@@ -16,7 +16,7 @@ export function emptyConfiguration(path: string): Diagnostic {
   return {
     rule: 'empty-configuration',
     text: `${path} contains nothing that keepalived knows: it would run and do nothing`,
-    hint: [look('Look at its content', `cat -A ${quoteWord(path)}`)],
+    hint: [inspect('Look at its content', `cat -A ${quoteWord(path)}`)],
   }
 }
 

@@ -1,13 +1,13 @@
 import { quoteWord } from '@lvs/plugin/text'
-import { daemon, fix, look, runAfter } from '#core/action.ts'
+import { daemon, fix, inspect, runAfter } from '#core/action.ts'
 import { messagePlace } from '../keepalived/file/message-place.ts'
 import { entryExists } from './existing-entries.ts'
 import { newConfiguration, newProcess, untilReload } from './reloads.ts'
 import { aboutService, aboutTracker } from './subjects.ts'
 import type { TroubleKind } from './trouble-kind.ts'
 
-const check = look('Check the configuration', daemon.lint)
-const findSlowness = look('Find out why it is slow, or increase timeout and interval in its vrrp_script')
+const check = inspect('Check the configuration', daemon.lint)
+const findSlowness = inspect('Find out why it is slow, or increase timeout and interval in its vrrp_script')
 
 /** Seconds within which keepalived runs almost any script again. */
 const longInterval = 60
@@ -33,10 +33,10 @@ export const configTroubles: readonly TroubleKind[] = [
     hint: path =>
       path?.startsWith('/') === true
         ? [
-            look('Check the file', daemon.inFiles(`ls -l ${quoteWord(path)}`)),
+            inspect('Check the file', daemon.inFiles(`ls -l ${quoteWord(path)}`)),
             fix('If it is executable', daemon.inFiles(`chmod a-x ${quoteWord(path)}`)),
           ]
-        : [look('Check the file', daemon.inFiles('ls -l /etc/keepalived'))],
+        : [inspect('Check the file', daemon.inFiles('ls -l /etc/keepalived'))],
     subject: () => '',
     keepsFirst: true,
   },
@@ -69,7 +69,7 @@ export const configTroubles: readonly TroubleKind[] = [
       /^(?:\([^()]{1,4096}\d\) )?Invalid smtp server (?:([\w.-]{1,80}) \d{1,5}$)?/,
     ],
     text: server => `keepalived cannot send mail through ${server ?? 'its smtp_server'}`,
-    hint: [look('Check smtp_server in global_defs')],
+    hint: [inspect('Check smtp_server in global_defs')],
   },
   {
     id: 'config-error',
@@ -108,7 +108,7 @@ export const configTroubles: readonly TroubleKind[] = [
     hint: script =>
       script?.startsWith('/') === true
         ? [
-            look('Check the script', daemon.inFiles(`ls -l ${quoteWord(script)}`)),
+            inspect('Check the script', daemon.inFiles(`ls -l ${quoteWord(script)}`)),
             fix('Let script_user run it, and only root write to it and its folders'),
           ]
         : [check],
@@ -158,7 +158,7 @@ export const configTroubles: readonly TroubleKind[] = [
     hint: script =>
       script?.startsWith('/') === true
         ? [
-            look('Check its first line', `head -n 1 ${quoteWord(script)}`),
+            inspect('Check its first line', `head -n 1 ${quoteWord(script)}`),
             fix('The program there must exist, and the line must not end with CR'),
           ]
         : [check],
@@ -181,7 +181,7 @@ export const configTroubles: readonly TroubleKind[] = [
     },
     hint: (script = '', slow) =>
       slow === undefined
-        ? [look('Run it as keepalived does', `lvs-checks try-script ${quoteWord(script)}`)]
+        ? [inspect('Run it as keepalived does', `lvs-checks try-script ${quoteWord(script)}`)]
         : [findSlowness],
     keepsFirst: true,
   },
@@ -193,7 +193,7 @@ export const configTroubles: readonly TroubleKind[] = [
     endedBy: newConfiguration,
     patterns: [/^Track script (\S{1,200}) is (?:already running|being timed out)[^-]{0,40} - skipping run/],
     text: script => `the tracked script ${script} takes longer than its interval, so keepalived skips runs`,
-    hint: [look('Find out why it is slow, or increase interval in its vrrp_script')],
+    hint: [inspect('Find out why it is slow, or increase interval in its vrrp_script')],
     explainedBy: { 'script-failed': 'same' },
   },
   {
@@ -261,7 +261,7 @@ export const configTroubles: readonly TroubleKind[] = [
       return `IPVS rejected ${command === '' ? 'a command of keepalived' : command}${whom}${whose}: ${why}`
     },
     hint: [
-      look('Find what is missing from the table', 'check_ipvs_drift'),
+      inspect('Find what is missing from the table', 'check_ipvs_drift'),
       fix('To restore it', daemon.restart),
     ],
     subject: (_, why, service) => service ?? why ?? '',
@@ -274,7 +274,7 @@ export const configTroubles: readonly TroubleKind[] = [
     patterns: [entryExists],
     text: service =>
       `the IPVS table already contained ${service ?? 'a virtual server'} when keepalived added it: it was added by hand, configured twice, or left by a killed keepalived`,
-    hint: [look('Check the table', 'check_ipvs_drift'), check],
+    hint: [inspect('Check the table', 'check_ipvs_drift'), check],
     subject: () => '',
     explainedBy: { 'unclean-end': '*', 'child-died': '*' },
   },
@@ -287,8 +287,8 @@ export const configTroubles: readonly TroubleKind[] = [
     ],
     text: why => `the kernel did not start the IPVS sync daemon: ${why}`,
     hint: [
-      look('Check the interface of lvs_sync_daemon in global_defs'),
-      look('Show what runs', 'ipvsadm -L --daemon'),
+      inspect('Check the interface of lvs_sync_daemon in global_defs'),
+      inspect('Show what runs', 'ipvsadm -L --daemon'),
     ],
     subject: () => '',
   },

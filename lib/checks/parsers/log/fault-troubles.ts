@@ -1,5 +1,5 @@
 import { type Phrase, quoteWord, say } from '@lvs/plugin/text'
-import { type Action, daemon, fix, look, runAfter, runCommand } from '#core/action.ts'
+import { type Action, daemon, fix, inspect, runAfter, runCommand } from '#core/action.ts'
 import type { About } from '#core/finding.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Trouble } from './event.ts'
@@ -33,7 +33,8 @@ export const faultTroubles: readonly TroubleKind[] = [
       ofInstance('Cannot use unicast without any (peers)'),
     ],
     text: (_, kind = '', name = '') => texts[kind]?.(name) ?? `its interface has no ${kind} address`,
-    hint: (_, kind = '', name = '') => hints[kind]?.(name) ?? [look('Check the addresses', 'ip -br address')],
+    hint: (_, kind = '', name = '') =>
+      hints[kind]?.(name) ?? [inspect('Check the addresses', 'ip -br address')],
   },
   {
     // These lines do not name the instances.
@@ -73,19 +74,19 @@ const texts: Readonly<Record<string, (name: string) => Phrase>> = {
 }
 const hints: Readonly<Record<string, (name: string) => Action[]>> = {
   'tracked file': name => [
-    look(
+    inspect(
       'Find the file and who writes it',
       daemon.search(`grep -rn -A 3 ${quoteWord(`track_file ${name}`)}`),
     ),
   ],
-  'tracked process': name => [look('Find out why it does not run', `ps -C ${quoteWord(name)}`)],
-  BFD: () => [look('Check whether the neighbour answers', daemon.search('grep -rn -A 5 bfd_instance'))],
+  'tracked process': name => [inspect('Find out why it does not run', `ps -C ${quoteWord(name)}`)],
+  BFD: () => [inspect('Check whether the neighbour answers', daemon.search('grep -rn -A 5 bfd_instance'))],
   interface: name => [
-    look('Check whether it is up now', `ip -br link show ${quoteWord(name)}`),
+    inspect('Check whether it is up now', `ip -br link show ${quoteWord(name)}`),
     runAfter('If it is,', daemon.restart),
   ],
   src: () => [
-    look('Compare unicast_src_ip or mcast_src_ip with the addresses of this host', 'ip -br address'),
+    inspect('Compare unicast_src_ip or mcast_src_ip with the addresses of this host', 'ip -br address'),
   ],
   peers: () => [fix('Add the other directors to unicast_peer')],
 }

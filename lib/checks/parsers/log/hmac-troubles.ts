@@ -1,16 +1,16 @@
 import { say } from '@lvs/plugin/text'
-import { daemon, elsewhere, fix, look } from '#core/action.ts'
+import { daemon, elsewhere, fix, inspect } from '#core/action.ts'
 import { hostAt } from '#core/phrase.ts'
 import { from, ofInstance, sender, thisDirector } from './instance-line.ts'
 import { compareFiles, findSender, orOtherCluster, rejection, rejectsAdverts } from './rejection-troubles.ts'
 import { untilReload } from './reloads.ts'
 import type { TroubleKind } from './trouble-kind.ts'
 
-const check = look('Check auth_hmac', daemon.lint)
+const check = inspect('Check auth_hmac', daemon.lint)
 const compare = compareFiles('Compare auth_hmac of both directors')
 const compareClocks = [
-  look('Compare the clocks of both directors', 'chronyc tracking'),
-  look('Without chrony, use timedatectl'),
+  inspect('Compare the clocks of both directors', 'chronyc tracking'),
+  inspect('Without chrony, use timedatectl'),
 ]
 
 /** Whether an advert is longer than expected by the length of a signature. */
@@ -70,7 +70,7 @@ export const hmacTroubles: readonly TroubleKind[] = [
       say`${rejectsAdverts(name, address)}: the key of auth_hmac differs, or the version of keepalived`,
     hint: [
       compare,
-      look('Versions before 2.4.2 do not understand later ones', daemon.inFiles('keepalived --version')),
+      inspect('Versions before 2.4.2 do not understand later ones', daemon.inFiles('keepalived --version')),
     ],
   },
   {

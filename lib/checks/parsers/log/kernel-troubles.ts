@@ -1,5 +1,5 @@
 import { quoteWord, say } from '@lvs/plugin/text'
-import { daemon, fix, look, runCommand } from '#core/action.ts'
+import { daemon, fix, inspect, runCommand } from '#core/action.ts'
 import { thisHost } from '#core/phrase.ts'
 import { findMemory, findMemoryUser, linkDown, updateKeepalived } from './process-troubles.ts'
 import { aboutInterface, aboutService, aboutVip } from './subjects.ts'
@@ -16,7 +16,7 @@ export const kernelTroubles: readonly TroubleKind[] = [
     patterns: [/nf_conntrack: (?:nf_conntrack: )?table full, dropping packet/, /ip_conntrack: table full/],
     text: () => 'the connection tracking table is full, so the kernel drops packets',
     hint: [
-      look('Check the limit', 'sysctl net.netfilter.nf_conntrack_count net.netfilter.nf_conntrack_max'),
+      inspect('Check the limit', 'sysctl net.netfilter.nf_conntrack_count net.netfilter.nf_conntrack_max'),
       fix('Increase it, or use notrack for VIPs with DR or TUN'),
     ],
   },
@@ -56,7 +56,10 @@ export const kernelTroubles: readonly TroubleKind[] = [
     text: which =>
       say`the neighbour table of the kernel (${which ?? ''}) is full, so ${thisHost} cannot reach some of its neighbours`,
     hint: [
-      look('Check the limits', 'sysctl net.ipv4.neigh.default.gc_thresh3 net.ipv6.neigh.default.gc_thresh3'),
+      inspect(
+        'Check the limits',
+        'sysctl net.ipv4.neigh.default.gc_thresh3 net.ipv6.neigh.default.gc_thresh3',
+      ),
       fix('Increase the one that is too low'),
     ],
   },
@@ -79,7 +82,7 @@ export const kernelTroubles: readonly TroubleKind[] = [
     text: (device, address, mac) =>
       `another host${mac === undefined ? '' : ` (${mac})`} uses ${address}, so the kernel disabled this address on ${device}`,
     hint: (device, address) => [
-      look('Find the other host', `ndisc6 -m ${quoteWord(address)} ${quoteWord(device)}`),
+      inspect('Find the other host', `ndisc6 -m ${quoteWord(address)} ${quoteWord(device)}`),
     ],
     subject: (device, address) => `${device} ${address}`,
     about: subject => {
@@ -107,7 +110,7 @@ export const kernelTroubles: readonly TroubleKind[] = [
       /^IPVS: (\w{1,10}): (\S{1,10} \S{1,60}|FWM \d+)(?: 0x[0-9A-F]{1,8})? - (?:no destination available|all destinations overloaded)/,
     ],
     text: (_, service) => `IPVS rejected connections to ${service}: no real server was usable`,
-    hint: [look('Check the real servers', 'check_ipvs_drift; ipvsadm -Ln')],
+    hint: [inspect('Check the real servers', 'check_ipvs_drift; ipvsadm -Ln')],
     subject: (_, service = '') => service,
   },
   {
@@ -125,7 +128,7 @@ export const kernelTroubles: readonly TroubleKind[] = [
     source,
     patterns: [/NETDEV WATCHDOG: (?:CPU: \d+: )?(\S{1,20}) .{0,60}transmit queue \d+ timed out/],
     text: device => `the network card of ${device} hung and was reset`,
-    hint: device => [look('Check its driver and firmware', `ethtool -i ${quoteWord(device)}; dmesg -T`)],
+    hint: device => [inspect('Check its driver and firmware', `ethtool -i ${quoteWord(device)}; dmesg -T`)],
   },
   {
     id: 'host-stalled',
@@ -139,7 +142,9 @@ export const kernelTroubles: readonly TroubleKind[] = [
     ],
     text: seconds =>
       say`${thisHost} hung${seconds === undefined ? '' : ` for ${seconds} s`}, so adverts and health checks may have been late`,
-    hint: [look('Check whether it was overloaded, paused or migrated, or whether a disk hung', 'dmesg -T')],
+    hint: [
+      inspect('Check whether it was overloaded, paused or migrated, or whether a disk hung', 'dmesg -T'),
+    ],
     subject: () => '',
   },
 ]

@@ -1,5 +1,5 @@
 import { quoteWord } from '@lvs/plugin/text'
-import { daemon, fix, look, runCommand } from '#core/action.ts'
+import { daemon, fix, inspect, runCommand } from '#core/action.ts'
 import { newProcess } from './reloads.ts'
 import { aboutInterface } from './subjects.ts'
 import type { TroubleKind } from './trouble-kind.ts'
@@ -8,21 +8,21 @@ import type { TroubleKind } from './trouble-kind.ts'
 const childNames: Readonly<Record<string, string>> = { Healthcheck: 'checkers', VRRP: 'VRRP', BFD: 'BFD' }
 
 export const readLog = daemon.log('-n 100 --no-pager')
-const findStall = look('Check whether this host was overloaded, paused or migrated', 'uptime; vmstat 1 5')
-const findCause = look('Find the cause', [readLog, 'dmesg -T'])
+const findStall = inspect('Check whether this host was overloaded, paused or migrated', 'uptime; vmstat 1 5')
+const findCause = inspect('Find the cause', [readLog, 'dmesg -T'])
 const findKiller = {
   ...findCause,
   text: 'Find out who killed it (the kernel when memory ran out, rlimit_rttime or a person)',
 }
 
-export const findMemoryUser = look('Find what uses the memory', 'ps -eo rss,pid,args --sort=-rss')
+export const findMemoryUser = inspect('Find what uses the memory', 'ps -eo rss,pid,args --sort=-rss')
 export const findMemory = [
   findMemoryUser,
   fix('To protect keepalived, set OOMScoreAdjust=-900 in a drop-in of keepalived.service'),
 ]
 export const updateKeepalived = [
   fix('Update keepalived: it crashed because of a bug'),
-  look('Show the crash', 'coredumpctl info keepalived'),
+  inspect('Show the crash', 'coredumpctl info keepalived'),
 ]
 
 /** Both keepalived and the kernel log it. */
@@ -34,7 +34,7 @@ export const linkDown = {
     /(?:^Netlink reports (?=\S{1,40} up)|^Kernel is reporting: interface (?=\S{1,40} UP)|ADDRCONF\(NETDEV_CHANGE\): (?=\S{1,40}: link becomes ready))([\w.@-]{1,40})/,
   text: (device: string | undefined) => `interface ${device} went down`,
   hint: (device: string | undefined) => [
-    look('Check the link', `ip -s link show ${quoteWord(device)}; ethtool ${quoteWord(device)}`),
+    inspect('Check the link', `ip -s link show ${quoteWord(device)}; ethtool ${quoteWord(device)}`),
   ],
 } as const
 
@@ -61,7 +61,7 @@ export const processTroubles: readonly TroubleKind[] = [
       /(entered failed state)/,
     ],
     text: what => `the service of keepalived has failed (${what})`,
-    hint: [look('Run', daemon.status, ''), look('Read the log', readLog)],
+    hint: [inspect('Run', daemon.status, ''), inspect('Read the log', readLog)],
     subject: () => '',
     keepsFirst: true,
   },
@@ -73,7 +73,7 @@ export const processTroubles: readonly TroubleKind[] = [
     explainedBy: { 'ipvs-missing': '*' },
     patterns: [/exited with permanent error (\w{1,20})\. Terminating/],
     text: why => `keepalived ended because of a permanent error (${why})`,
-    hint: [look('Find the error in the lines before', readLog)],
+    hint: [inspect('Find the error in the lines before', readLog)],
   },
   {
     id: 'child-died',
@@ -102,7 +102,7 @@ export const processTroubles: readonly TroubleKind[] = [
     state: 'warning',
     patterns: [/^daemon is already running/],
     text: () => 'keepalived did not start a second time: one of its processes was still running',
-    hint: [look('List the processes', 'ps -o pid,ppid,lstart,args -C keepalived')],
+    hint: [inspect('List the processes', 'ps -o pid,ppid,lstart,args -C keepalived')],
   },
   {
     id: 'unclean-end',
@@ -122,7 +122,7 @@ export const processTroubles: readonly TroubleKind[] = [
     patterns: [/^A thread timer expired ((?:[6-9]|\d{2,10})\.\d{1,20}) seconds ago/],
     text: seconds =>
       `keepalived's health checks did not run for ${Number(seconds).toFixed(1)} s, so real servers that failed stayed in the IPVS table`,
-    hint: [findStall, look('Real servers that go away during their check also cause this, 5 s each')],
+    hint: [findStall, inspect('Real servers that go away during their check also cause this, 5 s each')],
     subject: () => '',
     explainedBy: { 'timer-late': 'at once' },
   },
@@ -141,7 +141,7 @@ export const processTroubles: readonly TroubleKind[] = [
     state: 'critical',
     patterns: [/^Keepalived [xz]?alloc\(\) error/, /^Memory allocation problem/, /^OOM error/],
     text: () => 'keepalived cannot allocate memory',
-    hint: [look('Check the free memory and the limit', 'free -m; systemctl show keepalived -p MemoryMax')],
+    hint: [inspect('Check the free memory and the limit', 'free -m; systemctl show keepalived -p MemoryMax')],
   },
   {
     id: 'netlink-overrun',
@@ -165,7 +165,7 @@ export const processTroubles: readonly TroubleKind[] = [
     ],
     text: what => `the kernel rejected an address or route of keepalived: ${what}`,
     hint: [
-      look(
+      inspect(
         'Check whether it exists already, and whether the interface is up',
         'ip address; ip route; ip rule',
       ),
@@ -187,11 +187,11 @@ export const processTroubles: readonly TroubleKind[] = [
     hint: bind =>
       bind !== undefined
         ? [
-            look('Check bindto and bind_if of the health checks', daemon.lint),
-            look('Check the routes to the real servers', 'ip route; ip -6 route'),
+            inspect('Check bindto and bind_if of the health checks', daemon.lint),
+            inspect('Check the routes to the real servers', 'ip route; ip -6 route'),
           ]
         : [
-            look('Check the limit', 'grep files /proc/$(cat /run/keepalived.pid)/limits'),
+            inspect('Check the limit', 'grep files /proc/$(cat /run/keepalived.pid)/limits'),
             fix('Increase LimitNOFILE in a drop-in of keepalived.service'),
           ],
     subject: () => '',

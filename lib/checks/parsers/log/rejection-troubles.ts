@@ -1,5 +1,5 @@
 import { type Phrase, say } from '@lvs/plugin/text'
-import { type Action, elsewhere, fix, look } from '#core/action.ts'
+import { type Action, elsewhere, fix, inspect } from '#core/action.ts'
 import { hostAt } from '#core/phrase.ts'
 import { from, instanceName, ofInstance, sender } from './instance-line.ts'
 import { newConfiguration } from './reloads.ts'
@@ -7,11 +7,11 @@ import { aboutInstance, aboutInterface } from './subjects.ts'
 import type { LogAction, TroubleKind } from './trouble-kind.ts'
 
 function listen(text: string): LogAction {
-  return ({ device }) => look(text, `tcpdump -nn -v -c 20 -i ${device} ip proto 112 or ip6 proto 112`)
+  return ({ device }) => inspect(text, `tcpdump -nn -v -c 20 -i ${device} ip proto 112 or ip6 proto 112`)
 }
 
 export function compareFiles(text: string): Action {
-  return { ...look(text, 'check_keepalived_config --peer FILE'), isComparison: true }
+  return { ...inspect(text, 'check_keepalived_config --peer FILE'), isComparison: true }
 }
 
 /** keepalived reports only the first difference. Adverts of another cluster can differ before their VIPs are compared. */

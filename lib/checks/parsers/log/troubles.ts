@@ -1,5 +1,5 @@
 import { clean, quoteWord, shorten } from '@lvs/plugin/text'
-import { look } from '#core/action.ts'
+import { inspect } from '#core/action.ts'
 import type { About } from '#core/finding.ts'
 import { admitCommand } from '../foreign/admit.ts'
 import { admitOfKeepalived } from '../foreign/keepalived.ts'
@@ -34,7 +34,7 @@ const other: TroubleKind = {
   state: 'warning',
   patterns: [/^(?<said>.{1,200})/],
   text: what => `keepalived reports an error: ${what}`,
-  hint: [look('Read the log', readLog)],
+  hint: [inspect('Read the log', readLog)],
   subject: (what = '') => what.replace(/\d+/g, ''),
 }
 

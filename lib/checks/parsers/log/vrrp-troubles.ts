@@ -1,5 +1,5 @@
 import { type Phrase, say } from '@lvs/plugin/text'
-import { daemon, elsewhere, fix, look } from '#core/action.ts'
+import { daemon, elsewhere, fix, inspect } from '#core/action.ts'
 import { hostAt } from '#core/phrase.ts'
 import { from, instanceName, ofInstance, sender, thisDirector } from './instance-line.ts'
 import { compareOrFind, fromSender } from './rejection-troubles.ts'
@@ -58,8 +58,8 @@ export const vrrpTroubles: readonly TroubleKind[] = [
     text: (name = '', other) =>
       say`${name} was MASTER here and on ${nameOther(other)} at the same time: adverts do not arrive there, or are rejected`,
     hint: [
-      look('Check that packet filters and switches let VRRP through (IP protocol 112, multicast)'),
-      ({ vip }) => look('Find out who answers for the VIP now', vip && `check_vip_conflict -H ${vip}`),
+      inspect('Check that packet filters and switches let VRRP through (IP protocol 112, multicast)'),
+      ({ vip }) => inspect('Find out who answers for the VIP now', vip && `check_vip_conflict -H ${vip}`),
     ],
     // Two directors that start at the same time cause one such line.
     atLeast: 2,
@@ -91,9 +91,9 @@ export const vrrpTroubles: readonly TroubleKind[] = [
     text: (name = '') =>
       say`${name} receives adverts from the address of ${thisDirector}: another host uses it, or unicast_peer contains it`,
     hint: [
-      look('Check unicast_peer', daemon.lint),
+      inspect('Check unicast_peer', daemon.lint),
       ({ device }) =>
-        look(
+        inspect(
           'Find the MAC address of the sender',
           `tcpdump -nne -c 20 -i ${device} ip proto 112 or ip6 proto 112`,
         ),
@@ -126,8 +126,8 @@ export const vrrpTroubles: readonly TroubleKind[] = [
     text: (name, why) => `${name} cannot send its adverts: ${why}`,
     hint: (_, why = '') =>
       why.includes('permitted')
-        ? [look('Check the packet filter of this host', 'nft list ruleset; iptables -S OUTPUT')]
-        : [look('Check the network of this host', 'ip address; ip route')],
+        ? [inspect('Check the packet filter of this host', 'nft list ruleset; iptables -S OUTPUT')]
+        : [inspect('Check the network of this host', 'ip address; ip route')],
     // An interface that goes down causes one or two such lines before the instance is in FAULT state.
     atLeast: 3,
   },
@@ -141,7 +141,7 @@ export const vrrpTroubles: readonly TroubleKind[] = [
     text: (address, device) =>
       `the VIP ${address} was removed${device === undefined ? '' : ` from ${device}`}, but not by keepalived`,
     hint: [
-      look('Find out who removed it', 'journalctl -u systemd-networkd -u NetworkManager -n 50'),
+      inspect('Find out who removed it', 'journalctl -u systemd-networkd -u NetworkManager -n 50'),
       fix('For systemd-networkd, set KeepConfiguration=yes'),
     ],
   },

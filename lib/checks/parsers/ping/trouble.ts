@@ -1,5 +1,5 @@
 import { quoteWord } from '@lvs/plugin/text'
-import { elsewhere, fix, type Hint, look, orElse, runCommand } from '#core/action.ts'
+import { elsewhere, fix, type Hint, inspect, orElse, runCommand } from '#core/action.ts'
 /** Explains why the system's ping failed, from its standard error. Pure. */
 
 export interface PingTrouble {
@@ -26,7 +26,7 @@ const patterns: readonly Pattern[] = [
     explain: ([words = ''], target) => ({
       kind: 'unresolved',
       text: `the name has no address (${words})`,
-      hint: [look('Check the name', `getent hosts ${quoteWord(target)}`)],
+      hint: [inspect('Check the name', `getent hosts ${quoteWord(target)}`)],
     }),
   },
   {
@@ -55,7 +55,7 @@ const patterns: readonly Pattern[] = [
     explain: (_, target) => ({
       kind: 'denied',
       text: 'this host does not send the packets (broadcast address, packet filter or prohibit route)',
-      hint: [elsewhere(look('Run on this host', `ip route get ${quoteWord(target)}; nft list ruleset`))],
+      hint: [elsewhere(inspect('Run on this host', `ip route get ${quoteWord(target)}; nft list ruleset`))],
     }),
   },
   {
@@ -65,7 +65,7 @@ const patterns: readonly Pattern[] = [
     explain: ([, words = ''], target) => ({
       kind: 'unreachable',
       text: `this host has no route to the target (${words})`,
-      hint: [look('Check the route', `ip route get ${quoteWord(target)}`)],
+      hint: [inspect('Check the route', `ip route get ${quoteWord(target)}`)],
     }),
   },
   {
@@ -74,7 +74,7 @@ const patterns: readonly Pattern[] = [
     explain: () => ({
       kind: 'malformed',
       text: 'the source address does not belong to this host',
-      hint: [look('Check the addresses of this host', 'ip -brief address')],
+      hint: [inspect('Check the addresses of this host', 'ip -brief address')],
     }),
   },
 ]

@@ -3,7 +3,7 @@ import { hostname, userInfo } from 'node:os'
 import { dirname, resolve } from 'node:path'
 import { type Deadline, remaining } from '@lvs/plugin'
 import { codeOf, quote, quoteWord } from '@lvs/plugin/text'
-import { fix, type Hint, look, orElse } from '#core/action.ts'
+import { fix, type Hint, inspect, orElse } from '#core/action.ts'
 import { alternativeLimit } from '#core/brace-list.ts'
 import type { Diagnostic } from '#parsers/keepalived/diagnostic.ts'
 import { type KnownFiles, readConfigOf } from '#parsers/keepalived/read.ts'
@@ -211,10 +211,11 @@ function findProblem(path: string, about: Stats | Error): Failure | undefined {
     return malformed('is a folder, expected a file', [
       fix(`Use --config ${word.replace(/(?<!\/)\/+$/, '')}/keepalived.conf`),
     ])
-  if (!about.isFile()) return malformed('is not a regular file', [look('Check what it is', `ls -l ${word}`)])
+  if (!about.isFile())
+    return malformed('is not a regular file', [inspect('Check what it is', `ls -l ${word}`)])
   if (about.size <= fileLimit) return undefined
   const text = `has ${about.size} bytes, expected at most ${fileLimit}`
-  return malformed(text, [look('Check what it contains', `head -c 1000 ${word}`)])
+  return malformed(text, [inspect('Check what it contains', `head -c 1000 ${word}`)])
 }
 
 function readIncluded(reading: Reading, { folder, pattern }: IncludeRequest): SourceFile[] {
@@ -290,7 +291,7 @@ function tooMuch(path: string, excess: string): Diagnostic {
   return {
     rule: 'too-much',
     text: `${excess}: the rest of ${quote(path)} was not read`,
-    hint: [look('Check what is included', `grep -rn '^[[:space:]]*include' ${quoteWord(dirname(path))}`)],
+    hint: [inspect('Check what is included', `grep -rn '^[[:space:]]*include' ${quoteWord(dirname(path))}`)],
   }
 }
 
@@ -300,10 +301,10 @@ function explain(path: string, about: Stats | Error): Failure {
   const hint =
     problem.kind === 'missing'
       ? [
-          look('Check which file keepalived reads', 'ps -C keepalived -o args='),
+          inspect('Check which file keepalived reads', 'ps -C keepalived -o args='),
           fix('Then use --config FILE'),
         ]
-      : [look('Check what it is', `ls -l ${quoteWord(path)}`)]
+      : [inspect('Check what it is', `ls -l ${quoteWord(path)}`)]
   return { ...problem, hint }
 }
 

@@ -1,7 +1,7 @@
 import { existsSync, lstatSync, readlinkSync, readSync, realpathSync, type Stats, statSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { quote, quoteWord } from '@lvs/plugin/text'
-import { look } from '#core/action.ts'
+import { inspect } from '#core/action.ts'
 import { type Outcome, success } from '../outcome.ts'
 import { explainSystemError } from '../system-error.ts'
 import { withFile } from './file.ts'
@@ -71,7 +71,7 @@ export function describeFile(path: string): Outcome<FileFacts> {
       target: type === 'file' && basename(target) !== basename(direct) ? target : undefined,
     })
   } catch (error) {
-    const hint = [look('Check the permissions', `namei -l ${quoteWord(path)}`)]
+    const hint = [inspect('Check the permissions', `namei -l ${quoteWord(path)}`)]
     return explainSystemError(`cannot access ${quote(path)}`, error, () => hint)
   }
 }

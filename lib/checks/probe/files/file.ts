@@ -1,6 +1,6 @@
 import { closeSync, constants, fstatSync, openSync, readSync, type Stats } from 'node:fs'
 import { formatSize, quote, quoteWord } from '@lvs/plugin/text'
-import { fix, type Hint, look } from '#core/action.ts'
+import { fix, type Hint, inspect } from '#core/action.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import { explainSystemError } from '../system-error.ts'
 import { describeThisHost } from '../this-host.ts'
@@ -78,9 +78,9 @@ function tooLong(path: string, limit: number): Outcome<never> {
 /** Files of the kernel have no access list. */
 function hintFor(path: string): Hint {
   const word = quoteWord(path)
-  if (/^\/(?:proc|sys)\//.test(path)) return [look('Check who may read it', `ls -l ${word}`)]
+  if (/^\/(?:proc|sys)\//.test(path)) return [inspect('Check who may read it', `ls -l ${word}`)]
   return [
     fix('Give the user of the check access', grantAccess(describeThisHost().user, 'r', path)),
-    look('If that is not enough, check the folders', `namei -l ${word}`),
+    inspect('If that is not enough, check the folders', `namei -l ${word}`),
   ]
 }

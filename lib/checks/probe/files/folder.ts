@@ -1,7 +1,7 @@
 import { type Dir, opendirSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { codeOf, quote, quoteWord } from '@lvs/plugin/text'
-import { look } from '#core/action.ts'
+import { inspect } from '#core/action.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import { explainSystemError } from '../system-error.ts'
 import { reach } from './process-root.ts'
@@ -21,7 +21,7 @@ export function listFolder(path: string, limit: number): Outcome<readonly string
     }
     return success(names.toSorted())
   } catch (error) {
-    const hint = [look('Check the permissions', `ls -ld ${quoteWord(path)}`)]
+    const hint = [inspect('Check the permissions', `ls -ld ${quoteWord(path)}`)]
     return explainSystemError(`cannot read the folder ${quote(path)}`, error, () => hint)
   }
 }

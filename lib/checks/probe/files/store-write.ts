@@ -17,7 +17,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { codeOf, quote, quoteWord } from '@lvs/plugin/text'
-import { fix, type Hint, look } from '#core/action.ts'
+import { fix, type Hint, inspect } from '#core/action.ts'
 import { attempt } from '../attempt.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import { explainSystemError } from '../system-error.ts'
@@ -215,7 +215,7 @@ function advise({ place: { folder, owner }, error }: Refusal): Hint {
     return [fix('Free some space on this file system', `df -h ${common}; df -i ${common}`)]
   if (code === 'EROFS' || code === 'EIO')
     return [
-      look('Check the file system', `findmnt -T ${common}`),
+      inspect('Check the file system', `findmnt -T ${common}`),
       fix(`If a unit of systemd runs the check, add ReadWritePaths=${common} to it`),
     ]
   if (code === 'ENOTDIR' && process.env.LVS_CHECKS_CACHE) return [fix('Set LVS_CHECKS_CACHE to a folder')]

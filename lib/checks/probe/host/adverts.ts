@@ -1,6 +1,6 @@
 import type { Deadline } from '@lvs/plugin'
 import { quoteWord } from '@lvs/plugin/text'
-import { look } from '#core/action.ts'
+import { inspect } from '#core/action.ts'
 import {
   isUnderstood,
   listSenders,
@@ -43,7 +43,7 @@ export async function listenForAdverts(
   if (isOver && /listening on /.test(stderr)) {
     const adverts = parseAdverts(stdout)
     if (isUnderstood(stdout, cut ? '' : stderr, adverts)) return success(listSenders(adverts))
-    const hint = [look('Run as root', `tcpdump -n -v -i ${quoteWord(device)} proto 112`)]
+    const hint = [inspect('Run as root', `tcpdump -n -v -i ${quoteWord(device)} proto 112`)]
     return failure('malformed', 'the output of tcpdump is cut or has an unknown format', hint)
   }
   if (/no such device/i.test(stderr)) return failure('unreachable', `this host has no interface ${device}`)

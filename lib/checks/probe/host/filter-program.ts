@@ -1,5 +1,5 @@
 import type { Deadline } from '@lvs/plugin'
-import { type Hint, look, orElse } from '#core/action.ts'
+import { type Hint, inspect, orElse } from '#core/action.ts'
 import { advisePermissions } from '../files/grant-access.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
@@ -43,5 +43,5 @@ export async function askFilterProgram<T>(
 }
 
 export function inspectOutput(command: string): Hint {
-  return [look('Run as root', command)]
+  return [inspect('Run as root', command)]
 }

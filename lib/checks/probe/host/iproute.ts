@@ -1,5 +1,5 @@
 import type { Deadline } from '@lvs/plugin'
-import { look } from '#core/action.ts'
+import { inspect } from '#core/action.ts'
 import { admitMessage } from '#parsers/foreign/admit.ts'
 import { type FouPort, parseFouPorts } from '#parsers/host/fou-port.ts'
 import type { Interface } from '#parsers/host/interface.ts'
@@ -101,7 +101,7 @@ async function runIp<T>(
   if (!output.ok) return output
   const value = parse(output.value)
   if (value !== undefined) return success(value)
-  const hint = [look('Check the version of iproute2, expected 5.0 or later', 'ip -V')]
+  const hint = [inspect('Check the version of iproute2, expected 5.0 or later', 'ip -V')]
   return failure(
     'malformed',
     `the output of ${command} has an unknown format: ${admitMessage(output.value)}`,

@@ -1,6 +1,6 @@
 import type { Deadline } from '@lvs/plugin'
 import { decodeSavedText } from '@lvs/plugin/text'
-import { elsewhere, fix, look } from '#core/action.ts'
+import { elsewhere, fix, inspect } from '#core/action.ts'
 import { formats } from '#parsers/host/formats.ts'
 import { type Connection, parseConnections } from '#parsers/ipvs/connections.ts'
 import { parseServiceCounters, type ServiceCounters } from '#parsers/ipvs/counters.ts'
@@ -105,7 +105,7 @@ export async function askCounters(
   if (!output.ok) return output
   const counters = parseServiceCounters(output.value)
   if (counters !== undefined) return success(counters)
-  const hint = [look('Run it by hand', words.join(' '))]
+  const hint = [inspect('Run it by hand', words.join(' '))]
   return failure('malformed', 'the output of ipvsadm --stats has an unknown format', hint)
 }
 
@@ -142,7 +142,7 @@ async function explainMissing(
 ): Promise<ProcAnswer> {
   const other = await probes.readFile(`${net}/dev`, tableLimit)
   if (other.ok) return success('no-module')
-  const hint = [look('Check how /proc is mounted', 'grep proc /proc/mounts')]
+  const hint = [inspect('Check how /proc is mounted', 'grep proc /proc/mounts')]
   return failure('missing', `${problem.text}, and ${net}/dev cannot be read either`, problem.hint ?? hint)
 }
 

@@ -1,5 +1,5 @@
 import { quote, quoteWord } from '@lvs/plugin/text'
-import { look } from '#core/action.ts'
+import { inspect } from '#core/action.ts'
 import type { KeepalivedArguments } from '#parsers/host/keepalived-process.ts'
 import type { Mount } from '#parsers/host/mounts.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
@@ -31,7 +31,7 @@ export async function readPid(path: string, probes: Pick<Probes, 'readFile'>): P
   if (!text.ok) return text
   const [, digits] = /^\s*(\d{1,10})\s*$/.exec(text.value) ?? []
   if (digits !== undefined) return success(Number(digits))
-  const hint = [look('Check what it contains', `head -c 100 ${quoteWord(path)}`)]
+  const hint = [inspect('Check what it contains', `head -c 100 ${quoteWord(path)}`)]
   return failure('malformed', `${quote(path)} does not contain a process id`, hint)
 }
 

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path'
 import { quoteWord } from '@lvs/plugin/text'
-import { fix, look } from '#core/action.ts'
+import { fix, inspect } from '#core/action.ts'
 import type { LogReading, Silence } from '#parsers/log/event.ts'
 import type { Space } from '../files/disk-space.ts'
 import type { Probes } from '../probes.ts'
@@ -19,7 +19,7 @@ export async function explainDisk({ file }: LogReading, probes: NeededProbes): P
     return {
       cause: 'read-only',
       text: `the file system of ${folder} is read-only, perhaps after a disk error`,
-      hint: [look('Find the error', 'dmesg -T'), fix('Then repair the file system, and mount it again')],
+      hint: [inspect('Find the error', 'dmesg -T'), fix('Then repair the file system, and mount it again')],
     }
   }
   const [space, about] = await Promise.all([probes.describeSpace(folder), probes.describeFile(file.path)])
@@ -27,7 +27,7 @@ export async function explainDisk({ file }: LogReading, probes: NeededProbes): P
   return {
     cause: 'full',
     text: `the file system of ${folder} is full`,
-    hint: [look('Find out what fills it', `df -h ${quoteWord(folder)}; du -xh --threshold=100M /var`)],
+    hint: [inspect('Find out what fills it', `df -h ${quoteWord(folder)}; du -xh --threshold=100M /var`)],
   }
 }
 

@@ -2,7 +2,7 @@
 
 import type { Deadline } from '@lvs/plugin'
 import { quoteWord } from '@lvs/plugin/text'
-import { type Action, daemon, fix, look } from '#core/action.ts'
+import { type Action, daemon, fix, inspect } from '#core/action.ts'
 import {
   findDroppingSetting,
   type JournaldKey,
@@ -103,7 +103,7 @@ async function findUnitLimit(
 /** Such patterns usually drop only noise, so they are not worth an alarm. */
 function notePatterns(unit: string, probes: NeededProbes): void {
   const text = `${unit} has LogFilterPatterns=, which may drop errors and changes of role`
-  const hint = [look('Find the file with this setting', `systemctl cat ${quoteWord(unit)}`)]
+  const hint = [inspect('Find the file with this setting', `systemctl cat ${quoteWord(unit)}`)]
   noteGap('a part of the log', failure('missing', text, hint), probes)
 }
 

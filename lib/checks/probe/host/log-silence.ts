@@ -1,5 +1,5 @@
 import type { Deadline } from '@lvs/plugin'
-import { type Action, daemon, fix, look } from '#core/action.ts'
+import { type Action, daemon, fix, inspect } from '#core/action.ts'
 import type { LogLine, LogReading, Silence } from '#parsers/log/event.ts'
 import type { Probes } from '../probes.ts'
 import type { Keepalived } from './keepalived-process.ts'
@@ -91,7 +91,7 @@ function findMissingStart(
     cause: 'no messages',
     text: `${from} contains messages of an earlier keepalived, but none of the running one`,
     hint: [
-      file === undefined ? logAgain : look('Check the syslog daemon', 'systemctl status rsyslog'),
+      file === undefined ? logAgain : inspect('Check the syslog daemon', 'systemctl status rsyslog'),
       fix('For another log, use --log FILE'),
     ],
   }

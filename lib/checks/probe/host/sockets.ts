@@ -1,5 +1,5 @@
 import type { Deadline } from '@lvs/plugin'
-import { look } from '#core/action.ts'
+import { inspect } from '#core/action.ts'
 import { formats } from '#parsers/host/formats.ts'
 import {
   type AnsweredConnection,
@@ -53,7 +53,7 @@ export async function askSs(
   // ss also prints nothing if it cannot ask the kernel.
   if (sockets !== undefined && sockets.length > 0) return success(sockets)
   const problem: string = sockets === undefined ? 'has an unknown format' : 'is empty'
-  return failure('malformed', `the output of ss -Hlntu ${problem}`, [look('Look at it', 'ss -Hlntu')])
+  return failure('malformed', `the output of ss -Hlntu ${problem}`, [inspect('Look at it', 'ss -Hlntu')])
 }
 
 /**

@@ -2,7 +2,7 @@
 
 import type { Deadline } from '@lvs/plugin'
 import { formatSize, quoteWord } from '@lvs/plugin/text'
-import { look } from '#core/action.ts'
+import { inspect } from '#core/action.ts'
 import { type Format, findMismatch } from '#parsers/host/formats.ts'
 import { type Noting, noteGap } from '../gaps.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
@@ -81,7 +81,7 @@ export function understandOutput(
     ? readOutput(command, format.isSample ? keepWholeLines(answer.value) : answer.value)
     : answer
   if (output.ok) return understand(output.value, `the output of ${command}`, command, format, probes)
-  return noteGap(format, { ...output, hint: output.hint ?? [look('Run it by hand', command)] }, probes)
+  return noteGap(format, { ...output, hint: output.hint ?? [inspect('Run it by hand', command)] }, probes)
 }
 
 function keepWholeLines(result: CommandResult): CommandResult {
@@ -99,5 +99,9 @@ function understand(
 ): Outcome<string> {
   const mismatch = findMismatch(text, format)
   if (mismatch === undefined) return success(text)
-  return noteGap(format, failure('malformed', `${name} ${mismatch}`, [look('Look at it', command)]), probes)
+  return noteGap(
+    format,
+    failure('malformed', `${name} ${mismatch}`, [inspect('Look at it', command)]),
+    probes,
+  )
 }

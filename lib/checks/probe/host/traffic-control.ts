@@ -1,6 +1,6 @@
 import type { Deadline } from '@lvs/plugin'
 import { quoteWord } from '@lvs/plugin/text'
-import { look } from '#core/action.ts'
+import { inspect } from '#core/action.ts'
 import { firewallGap } from '#core/firewall-gap.ts'
 import type { Ruleset } from '#parsers/firewall/ruleset.ts'
 import { type Format, formats } from '#parsers/host/formats.ts'
@@ -50,7 +50,7 @@ export async function readTcFilters(probes: NeededProbes, deadline: Deadline): P
   )
   if (queues.length > limit) {
     const text = `${queues.length} interfaces may have filters, but the check reads only the first ${limit}`
-    const hint = [look('List them', 'tc qdisc show')]
+    const hint = [inspect('List them', 'tc qdisc show')]
     noteGap(firewallGap('some filters of traffic control'), failure('malformed', text, hint), probes)
   }
   const chains = queues.slice(0, limit).flatMap(({ kind, device }) =>

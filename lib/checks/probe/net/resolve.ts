@@ -1,6 +1,6 @@
 import { type Deadline, raceDeadline } from '@lvs/plugin'
 import { quoteWord } from '@lvs/plugin/text'
-import { look } from '#core/action.ts'
+import { inspect } from '#core/action.ts'
 import { parseAddress } from '#core/address.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 
@@ -47,7 +47,7 @@ const asked = new WeakMap<Deadline, Map<string, Addresses>>()
 async function lookUp(host: string, family: 4 | 6 | undefined, deadline: Deadline): Addresses {
   const { lookup } = await import('node:dns')
   const fail = (text: string) =>
-    failure('unresolved', text, [look('Check the name', `getent hosts ${quoteWord(host)}`)])
+    failure('unresolved', text, [inspect('Check the name', `getent hosts ${quoteWord(host)}`)])
   // Nothing can stop the thread of a lookup: lib/checks/runtime/main.ts exits without waiting for it.
   const expire = () => fail(`the name was not resolved within ${deadline.seconds} s`)
   return raceDeadline<Outcome<string[]>>(deadline, expire, settle => {

@@ -1,6 +1,6 @@
 import { type Deadline, remaining } from '@lvs/plugin'
 import { codeOf } from '@lvs/plugin/text'
-import { elsewhere, type Hint, look } from '#core/action.ts'
+import { elsewhere, type Hint, inspect } from '#core/action.ts'
 import { type Failure, failure } from '../outcome.ts'
 import type { ConnectionFacts } from './connection-facts.ts'
 
@@ -50,7 +50,7 @@ export function explainSocketError(error: Error, deadline: Deadline, connection?
 
 /** The hint to run a command on the host of the check. */
 export function inspectThisHost(command: string): Hint {
-  return [elsewhere(look('Run on this host', command))]
+  return [elsewhere(inspect('Run on this host', command))]
 }
 
 export function closedSilently(connection: ConnectionFacts): Failure {

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process'
 import { accessSync, constants, existsSync } from 'node:fs'
 import { type Deadline, raceDeadline, remaining, withinSeconds } from '@lvs/plugin'
 import { quoteWord } from '@lvs/plugin/text'
-import { look } from '#core/action.ts'
+import { inspect } from '#core/action.ts'
 import { findOutputLimit, outputLimits } from '#core/limits.ts'
 import { release } from '../force-gc.ts'
 import { BoundedBytes } from '../http/bounded-bytes.ts'
@@ -141,7 +141,7 @@ export function locateProgram(program: string): Outcome<string> {
   if (path !== undefined) return success(path)
   const denied = listCandidates(program).find(each => hasAccess(each, constants.F_OK))
   if (denied === undefined) return failure('missing', `${program} is not installed`)
-  const hint = [look('Check who may run it', `ls -l ${quoteWord(denied)}`)]
+  const hint = [inspect('Check who may run it', `ls -l ${quoteWord(denied)}`)]
   return failure('denied', `cannot run ${program}: permission denied`, hint)
 }
 

@@ -5,7 +5,7 @@ import { connect } from 'node:net'
 import { type Deadline, raceDeadline, remaining, type Signal } from '@lvs/plugin'
 import { type Result, startDeadline } from '@lvs/plugin/runner'
 import { codeOf, quoteWord } from '@lvs/plugin/text'
-import { fix, type Hint, look } from '#core/action.ts'
+import { fix, type Hint, inspect } from '#core/action.ts'
 import { doorRefusal, locateDoor, progress } from '#core/door.ts'
 import { type Failure, failure, type Outcome, success } from '#probe/outcome.ts'
 import { pause } from '#probe/pause.ts'
@@ -124,7 +124,7 @@ function explainDelay(received: string, seconds: number, user: DoorUser): Failur
     return failure('timeout', `its check did not finish within ${seconds} s`, adviseRestart(user))
   return failure('timeout', `it is busy with other calls, and gave no result within ${seconds} s`, [
     fix('Run fewer checks at the same time, or use a larger -t'),
-    look('List the running calls', `pgrep -a -u ${quoteWord(user.name)}`),
+    inspect('List the running calls', `pgrep -a -u ${quoteWord(user.name)}`),
   ])
 }
 
@@ -141,7 +141,7 @@ function explainUnreachable(error: Error, user: DoorUser): Failure {
 function adviseRestart(user: DoorUser): Hint {
   const open = fix('Start it again as root', `lvs-checks door --open --user ${nameDoor(user)}`)
   return hasSystemd()
-    ? [open, look('Read its log', `journalctl -n 20 -u lvs-checks-door@${nameDoor(user)}`)]
+    ? [open, inspect('Read its log', `journalctl -n 20 -u lvs-checks-door@${nameDoor(user)}`)]
     : [open]
 }
 

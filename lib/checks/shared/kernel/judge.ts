@@ -2,7 +2,7 @@ import { count, quoteWord } from '@lvs/plugin/text'
 import { largerConntrack } from '#advice/kernel.ts'
 import { keepNetwork, setSysctls } from '#advice/lasting.ts'
 import { presentSeconds } from '#balancers/traffic/traffic.ts'
-import { fix, look } from '#core/action.ts'
+import { fix, inspect } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'
 import { makeReporter } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'
@@ -60,7 +60,7 @@ function reportLink({ name, bond, isDown, failures, rise }: Losses['links'][numb
     case: failures === 0 ? 'if the link has never been up' : undefined,
     about: { interfaces: [name] },
     values: { bond, isDown, times: rise?.by, seconds: rise?.seconds },
-    actions: [look('Check its cable and its switch port', `ip -s -d link show ${quoteWord(name)}`)],
+    actions: [inspect('Check its cable and its switch port', `ip -s -d link show ${quoteWord(name)}`)],
   })
 }
 

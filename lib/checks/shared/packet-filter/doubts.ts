@@ -1,5 +1,5 @@
 import { formatCount, quoteWord } from '@lvs/plugin/text'
-import { type Action, look } from '#core/action.ts'
+import { type Action, inspect } from '#core/action.ts'
 import { firewallGap } from '#core/firewall-gap.ts'
 import { type Doubt, findDoubt, isDropped, mayBeUntracked } from '#parsers/firewall/doubt.ts'
 import type { Packet } from '#parsers/firewall/packet.ts'
@@ -97,5 +97,5 @@ function hintToList(chain: Chain): Action[] {
     tc: `tc filter show dev ${names.join()} ${name}`,
     IPsec: 'ip xfrm policy',
   }
-  return [look('Read the rules', commands[program] ?? `${programIn(program, names)} -S ${name}`)]
+  return [inspect('Read the rules', commands[program] ?? `${programIn(program, names)} -S ${name}`)]
 }

@@ -1,7 +1,7 @@
 /** A program that has written a rule writes it again. So the fix goes to this program. */
 
 import { quoteWord, splitWords } from '@lvs/plugin/text'
-import { type Action, daemon, fix, look, orElse, runAfter, untilReboot } from '#core/action.ts'
+import { type Action, daemon, fix, inspect, orElse, runAfter, untilReboot } from '#core/action.ts'
 import type { FilterPosition } from '#parsers/firewall/follow.ts'
 import type { Packet } from '#parsers/firewall/packet.ts'
 import type { Chain } from '#parsers/firewall/ruleset.ts'
@@ -43,12 +43,18 @@ export function adviseOwner(position: FilterPosition, packet: Packet): Action[] 
     case 'Docker': {
       const filter: string = packet.port === undefined ? '' : ` --filter publish=${packet.port}`
       return [
-        look('Find the container with this port, then start it or remove its port', `docker ps -a${filter}`),
+        inspect(
+          'Find the container with this port, then start it or remove its port',
+          `docker ps -a${filter}`,
+        ),
       ]
     }
     case 'Kubernetes':
       return [
-        look('Find the service of Kubernetes with this address, and correct it', 'kubectl get services -A'),
+        inspect(
+          'Find the service of Kubernetes with this address, and correct it',
+          'kubectl get services -A',
+        ),
       ]
     default:
       return undefined
@@ -60,7 +66,7 @@ function adviseUnban({ rule }: FilterPosition, { source }: Packet): Action {
   const address = banned?.length === 1 ? banned[0]?.replace(/\/(?:32|128)$/, '') : source
   const unban: Action =
     address === undefined
-      ? look('Find the ban, and end it with fail2ban-client unban', 'fail2ban-client banned')
+      ? inspect('Find the ban, and end it with fail2ban-client unban', 'fail2ban-client banned')
       : fix('End the ban', `fail2ban-client unban ${quoteWord(address)}`)
   return untilReboot(unban, fix(`Add ${address ?? 'the address'} to ignoreip in /etc/fail2ban/jail.local`))
 }
@@ -78,7 +84,7 @@ function adviseUfw({ chain, rule }: FilterPosition): Action[] {
   const isPlain: boolean =
     (direction === 'input' || direction === 'output') &&
     words.every((word, at) => at % 2 === 1 || ufwOptions.includes(word))
-  const byNumber: Action = look('Find the rule, and remove it with ufw delete', 'ufw status numbered')
+  const byNumber: Action = inspect('Find the rule, and remove it with ufw delete', 'ufw status numbered')
   if (!isPlain) return [byNumber]
   const remove = (protocol: readonly string[]): string =>
     [
@@ -106,7 +112,7 @@ function adviseFirewalld({ chain }: FilterPosition): Action[] {
       ? '--list-all-zones'
       : `--zone=${quoteWord(zone)} --list-all`
   return [
-    look('Find the rule in firewalld', `firewall-cmd ${list}`),
+    inspect('Find the rule in firewalld', `firewall-cmd ${list}`),
     runAfter('Remove it with firewall-cmd --permanent, then', 'firewall-cmd --reload'),
   ]
 }

@@ -1,6 +1,6 @@
 import { state } from '@lvs/plugin'
 import { clean, formatPhrase, type Phrase, quote, say } from '@lvs/plugin/text'
-import { type Action, elsewhere, fix, look, rollOut } from '#core/action.ts'
+import { type Action, elsewhere, fix, inspect, rollOut } from '#core/action.ts'
 import { type About, joinAbout } from '#core/finding.ts'
 import { hostAt } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
@@ -81,7 +81,7 @@ function explainPair(one: Sender, other: Sender, device: string, facts: Conflict
     const text = say`two directors send VRRP adverts for virtual router ${one.vrid} on ${device}: ${show(one)} and ${show(other)}, expected one MASTER`
     const actions = [
       compareFiles('Compare both configurations'),
-      look('Check VRRP (protocol 112) between the directors', 'nft list ruleset'),
+      inspect('Check VRRP (protocol 112) between the directors', 'nft list ruleset'),
     ]
     const about = aboutRouter(one, [...one.addresses, ...other.addresses], facts)
     return report('split-brain', text, { about, values, actions })
@@ -153,7 +153,7 @@ function judgeSilence(
   }
   const text = `no VRRP adverts for ${names} on ${device} within ${seconds} s, expected one every ${interval} s`
   const actions = [
-    look('Check whether the switch drops multicast (IGMP snooping)'),
+    inspect('Check whether the switch drops multicast (IGMP snooping)'),
     fix('If the directors use unicast_peer, only they receive adverts: remove --listen'),
   ]
   return [report('no-adverts', text, { about, values, actions })]
@@ -209,6 +209,6 @@ function adviseVrid(device: string): Action[] {
   return [
     elsewhere(fix('Change virtual_router_id on both directors of one cluster')),
     rollOut,
-    look('VRIDs in use', showAdverts(device)),
+    inspect('VRIDs in use', showAdverts(device)),
   ]
 }

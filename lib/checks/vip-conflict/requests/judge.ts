@@ -1,5 +1,5 @@
 import { type Phrase, quoteWord, say } from '@lvs/plugin/text'
-import { type Hint, look } from '#core/action.ts'
+import { type Hint, inspect } from '#core/action.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import { type Failure, type FailureKind, failure } from '#probe/outcome.ts'
@@ -40,7 +40,7 @@ export function findReason({ place, problem }: VipFacts): [ConflictRule, Failure
   const { interface: name, running } = place.value
   if (!running) {
     const command = `ip -br link show dev ${quoteWord(name)}; ethtool ${quoteWord(name)}`
-    const hint: Hint = [{ ...look('Run', command), isSelfEvident: true }]
+    const hint: Hint = [{ ...inspect('Run', command), isSelfEvident: true }]
     return ['no-link-to-vip', failure('unreachable', `${name} is down`, hint)]
   }
   return problem === undefined ? undefined : [rulesOfPrograms[problem.kind] ?? 'cannot-ask', problem]

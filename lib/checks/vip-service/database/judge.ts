@@ -3,7 +3,7 @@
 import { group } from '@lvs/plugin'
 import { count, formatSize, type Phrase, plural, say } from '@lvs/plugin/text'
 import { adviseOnReplication, adviseOnStall } from '#advice/database.ts'
-import { fix, look } from '#core/action.ts'
+import { fix, inspect } from '#core/action.ts'
 import { parseAddress } from '#core/address.ts'
 import { describeAge } from '#core/days.ts'
 import { parseEndpoint } from '#core/endpoint.ts'
@@ -138,7 +138,7 @@ function judgeLocks({ name, protocol, about, condition }: Database): Finding | u
   return report('clients-wait-for-lock', say`${name} ${words}`, {
     about,
     values: { ...waiting, symptom: `${productNames[protocol]} ${words}`, namesCause: true },
-    actions: [look(`Find the session that holds the lock, with ${view}`)],
+    actions: [inspect(`Find the session that holds the lock, with ${view}`)],
   })
 }
 

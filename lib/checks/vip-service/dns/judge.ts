@@ -1,5 +1,5 @@
 import { joinWords, quote, say } from '@lvs/plugin/text'
-import { type Action, elsewhere, fix, look } from '#core/action.ts'
+import { type Action, elsewhere, fix, inspect } from '#core/action.ts'
 import type { About } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'
 import type { DnsQuestion } from '#parsers/dns/message.ts'
@@ -41,9 +41,9 @@ function describeAnswer({ rcode, isTruncated, shown, records, unread, isOnlyAlia
 }
 
 const adviceOnCodes: Readonly<Record<string, Action>> = {
-  SERVFAIL: look('Read the log of the name server: a zone is not loaded, or its forwarders fail'),
-  REFUSED: look('Check that the name server has this zone, and allows queries from the monitoring host'),
-  NXDOMAIN: look('Check that the zone contains this name'),
+  SERVFAIL: inspect('Read the log of the name server: a zone is not loaded, or its forwarders fail'),
+  REFUSED: inspect('Check that the name server has this zone, and allows queries from the monitoring host'),
+  NXDOMAIN: inspect('Check that the zone contains this name'),
 }
 
 function judgeCode(

@@ -1,5 +1,5 @@
 import { quote, say } from '@lvs/plugin/text'
-import { type Action, fix, look, orElse } from '#core/action.ts'
+import { type Action, fix, inspect, orElse } from '#core/action.ts'
 import type { About } from '#core/finding.ts'
 import { type Protocol, productNames, type Standing } from '#parsers/exchange/standing.ts'
 import { isBlocked, unblock } from '#shared/blocked-host.ts'
@@ -62,7 +62,9 @@ export function judgeStanding(
   if (refusal === 'galera')
     return judge('clients-rejected', `${subject} rejects all statements: this node of Galera is not ready`, {
       values,
-      actions: [look('Read wsrep_cluster_status and the log of this node. It may have lost the other nodes')],
+      actions: [
+        inspect('Read wsrep_cluster_status and the log of this node. It may have lost the other nodes'),
+      ],
     })
   if (options['read-only'] || about.host !== undefined) return undefined
   if (refusal !== undefined) {
@@ -103,8 +105,8 @@ function adviseOnRejection(protocol: Protocol, words: string): Action {
     return fix('Free the disk of Redis, or let it write to its folder. Its log names the error')
   if (/^DENIED/.test(words)) return fix('Give Redis a password, or turn off its protected-mode')
   if (/^LOADING|starting up|recovery|not yet/.test(words))
-    return look(`Wait until ${subject} has started. Its log shows the progress`)
-  return look(`Read the log of ${subject}: it shows when and why this began`)
+    return inspect(`Wait until ${subject} has started. Its log shows the progress`)
+  return inspect(`Read the log of ${subject}: it shows when and why this began`)
 }
 
 function adviseOnLogin(protocol: Protocol, options: TcpGiven): Action {

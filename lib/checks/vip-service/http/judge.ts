@@ -1,6 +1,6 @@
 import { alerts, type Metric, type State, state } from '@lvs/plugin'
 import { count, describeRange, formatNumber, type Phrase, quote, say, shorten } from '@lvs/plugin/text'
-import { fix, look } from '#core/action.ts'
+import { fix, inspect } from '#core/action.ts'
 import { parseAddress } from '#core/address.ts'
 import type { About } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'
@@ -87,7 +87,7 @@ function describeVirtualHost({ endpoint }: HttpAttempt, options: HttpGiven, abou
   return isKnown ? server : { ...server, name: say`${name} at ${server.name}` }
 }
 
-const listParts = look(
+const listParts = inspect(
   'Read the reason in the log of the API server. To list all parts',
   "kubectl get --raw '/readyz?verbose'",
 )

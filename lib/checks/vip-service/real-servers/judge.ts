@@ -1,6 +1,6 @@
 import { group, state, statementsOf, worstFirst } from '@lvs/plugin'
 import { count, joinWords, type Phrase, plural, quoteWord, say } from '@lvs/plugin/text'
-import { type Action, elsewhere, fix, look } from '#core/action.ts'
+import { type Action, elsewhere, fix, inspect } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
 import { parseEndpoint } from '#core/endpoint.ts'
 import { type About, withoutMetrics } from '#core/finding.ts'
@@ -120,7 +120,7 @@ function compare(
   if (verdict === 'OK') {
     if (asked === 0) return state(verdict, vip.finding.text)
     if (failing.length === 0) return state(verdict, say`${vip.finding.text}, and ${answers}`)
-    const isUsed = elsewhere(look('Check whether the director still uses it', 'ipvsadm -Ln'))
+    const isUsed = elsewhere(inspect('Check whether the director still uses it', 'ipvsadm -Ln'))
     return reportFailing(
       `${vip.name} ${isSilent ? 'does not refuse the datagram' : 'answers'}, but ${some}`,
       failing,
@@ -163,17 +163,17 @@ function describeFailing(failing: readonly RealServerVerdict[]): Phrase {
 }
 
 function checkService(failing: readonly RealServerVerdict[], ending = ''): Action {
-  return elsewhere(look(`Check the service on ${joinWords(failing.map(({ name }) => name))}${ending}`))
+  return elsewhere(inspect(`Check the service on ${joinWords(failing.map(({ name }) => name))}${ending}`))
 }
 
 /** One of them answers at its own address, where health checks ask, but not at the VIP. */
 function adviseEachServer({ endpoint, isUdp }: VipVerdict): Action[] {
   const { host, port } = parseEndpoint(endpoint) ?? { host: endpoint }
   return [
-    look(
+    inspect(
       'Run on each real server',
       `check_lvs_realserver --firewall --vip ${quoteWord(host)} -p ${port}${isUdp ? '/udp' : ''}`,
     ),
-    look('Run on the director', 'check_ipvs_drift'),
+    inspect('Run on the director', 'check_ipvs_drift'),
   ].map(elsewhere)
 }

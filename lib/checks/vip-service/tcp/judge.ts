@@ -1,5 +1,5 @@
 import { quote, say } from '@lvs/plugin/text'
-import { fix, look } from '#core/action.ts'
+import { fix, inspect } from '#core/action.ts'
 import type { About } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'
 import { admit } from '#parsers/foreign/admit.ts'
@@ -74,6 +74,6 @@ function judgeWords(
     state: chosenStates[mismatch],
     actions:
       adviseTls(attempt, expected) ??
-      (isCut ? [look('Use the option -v of check_vip_service to see the whole answer')] : undefined),
+      (isCut ? [inspect('Use the option -v of check_vip_service to see the whole answer')] : undefined),
   })
 }

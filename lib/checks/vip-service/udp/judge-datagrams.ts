@@ -2,7 +2,7 @@
 
 import { statementsOf } from '@lvs/plugin'
 import { joinWords, type Phrase, plural, quoteWord, say } from '@lvs/plugin/text'
-import { type Action, elsewhere, fix, look } from '#core/action.ts'
+import { type Action, elsewhere, fix, inspect } from '#core/action.ts'
 import { formatEndpoint, parseEndpoint } from '#core/endpoint.ts'
 import { hostAt, listPhrases } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
@@ -88,7 +88,7 @@ function adviseOnSource(asked: string, sources: readonly string[]): Action[] {
     fix(
       `On ${joinWords(senders)}, let the service listen on ${host} and on its own address, instead of ${wildcard}`,
     ),
-    look('With NAT, the answers must pass the director. Run on the real server', command),
+    inspect('With NAT, the answers must pass the director. Run on the real server', command),
   ].map(elsewhere)
 }
 
@@ -135,8 +135,8 @@ export function nameCommonCause(
       about,
       values: { connections: verdicts.length, repeated: repeated.length },
       actions: [
-        look('Look for loss in the network', `check_vip_ping -H ${quoteWord(host)}`),
-        look('Run on each real server', command),
+        inspect('Look for loss in the network', `check_vip_ping -H ${quoteWord(host)}`),
+        inspect('Run on each real server', command),
       ].map(elsewhere),
       metrics,
     },

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path'
-import { addressesOf, fix, isOfLoopback, look, networkOf, vipsOf } from '@lvs/checks/core'
+import { addressesOf, fix, inspect, isOfLoopback, networkOf, vipsOf } from '@lvs/checks/core'
 import { kernelTable, lacksKeepalived, noKeepalived } from '@lvs/checks/facts'
 import { type DirectorOptions, directorOptions } from '@lvs/checks/options'
 import {
@@ -176,7 +176,7 @@ export async function readComplete(file: string, files: ConfigFiles): Promise<Ou
   const read = await readWhole(files)
   if (!read.ok) return read
   const { model } = read.value
-  const lint = [look('Check the file there', `check_keepalived_config ${quoteWord(file)}`)]
+  const lint = [inspect('Check the file there', `check_keepalived_config ${quoteWord(file)}`)]
   const denied = [...files.diagnostics, ...read.value.diagnostics].find(
     ({ rule }) => rule === 'include-unreadable',
   )

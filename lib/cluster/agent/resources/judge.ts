@@ -4,7 +4,7 @@ import {
   type About,
   type Action,
   fix,
-  look,
+  inspect,
   orElse,
   repeatFor,
   runCommand,
@@ -83,7 +83,7 @@ function judgeDisks({ name, about, logged, disks }: ProgramShortages, describe: 
       ...describe(isReached, about),
       values: { program: name, place, lacks, left },
       actions: [
-        look(
+        inspect(
           'Find out what fills it',
           `du ${options} --threshold=${Math.ceil(total / 20)} ${quoteWord(place)}`,
         ),
@@ -110,7 +110,7 @@ function judgeConnections(program: ProgramShortages, describe: Describe): Findin
       'Raise worker_connections, set worker_rlimit_nofile to twice that, then run',
       formatReloadCommand(program),
     ),
-    look('See who has the connections', 'ss -Htn state established'),
+    inspect('See who has the connections', 'ss -Htn state established'),
   ]
   return [report('no-connections', text, { ...describe(isReached, about), values: { used, limit }, actions })]
 }
@@ -137,7 +137,10 @@ function judgeTasks({ name, unit, about, tasks }: ProgramShortages, describe: De
   const text = say`${name} on ${thisHost} uses ${used} of ${limit} processes and threads (TasksMax). ${effect}`
   const actions = [
     raiseProperty(unit, 'TasksMax', `${limit * 2}`),
-    look('Check whether old processes or threads never end', unit && `systemctl status ${quoteWord(unit)}`),
+    inspect(
+      'Check whether old processes or threads never end',
+      unit && `systemctl status ${quoteWord(unit)}`,
+    ),
   ]
   return [report('no-tasks', text, { ...describe(used >= limit, about), values: { used, limit }, actions })]
 }
@@ -149,7 +152,7 @@ function judgeKills({ name, unit, about, kills }: ProgramShortages, describe: De
   const text = say`${name} on ${thisHost} has run out of memory: the kernel has killed ${by} of its processes ${describeWindow(seconds)}${reason}`
   const actions = [
     ...(limit === undefined ? [] : [raiseProperty(unit, 'MemoryMax', `${Math.ceil(limit / 2 ** 19)}M`)]),
-    look('See which processes have used the memory', 'journalctl -k -n 30 -g oom'),
+    inspect('See which processes have used the memory', 'journalctl -k -n 30 -g oom'),
   ]
   const { clients } = describe(ago < presentSeconds, about)
   return [report('out-of-memory', text, { about, clients, values: { killed: by, seconds, limit }, actions })]
@@ -167,7 +170,7 @@ function judgePorts({ about, ports, programs }: Shortages, describe: Describe): 
     ? setSysctls([['net.ipv4.tcp_tw_reuse', 1]], 'Reuse the ports of closed connections')
     : limit < 50_000
       ? setSysctls([['net.ipv4.ip_local_port_range', wider]], 'Allow more ports')
-      : look('Find the program that has them', `ss -Htnp dst ${quoteWord(peer)}`)
+      : inspect('Find the program that has them', `ss -Htnp dst ${quoteWord(peer)}`)
   const other: Action = areClosed
     ? fix('Let the program keep its connections open for further requests (keep-alive)')
     : fix('Give that server a second address or port')
@@ -185,7 +188,7 @@ function judgeOverflow({ about, overflow, isStandby }: Shortages): Finding[] {
       about: own?.length ? { ...about, services: own } : about,
       values: { port, dropped: by, seconds, lasted },
       actions: [
-        look(
+        inspect(
           'Find the program, and check why it accepts connections too slowly',
           `ss -lntp sport = :${port}`,
         ),

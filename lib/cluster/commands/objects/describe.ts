@@ -1,14 +1,14 @@
-import { fix, look } from '@lvs/checks/core'
+import { fix, inspect } from '@lvs/checks/core'
 import { type Deadline, group, state } from '@lvs/plugin'
 import { count, formatAction, plural, say } from '@lvs/plugin/text'
 import type { Finding } from '#rules/findings.ts'
 import type { Plan, PlanHost } from '#site/plan/plan.ts'
 import type { Publication, PublishReport, PublishSettings } from './publish/publication.ts'
-import { inspect, publish } from './publish/publish.ts'
+import { previewPublication, publish } from './publish/publish.ts'
 
 /** Checks that the files in the folder are up to date. Nothing is written. */
 export function inspectFiles(publication: Publication, contents: string, settings: PublishSettings): Finding {
-  const { written, removed, unchanged, refused } = inspect(publication, settings)
+  const { written, removed, unchanged, refused } = previewPublication(publication, settings)
   const { folder } = publication
   const actions = [fix('Run the same command without --check')]
   const problems = [
@@ -69,7 +69,7 @@ function describeVerification({ verification }: PublishReport, { format }: Publi
   const { reason, command, hint = [] } = verification
   return [
     `not verified: ${reason}`,
-    ...[...hint, look('Verify them yourself', command)].map(action => `hint: ${formatAction(action)}`),
+    ...[...hint, inspect('Verify them yourself', command)].map(action => `hint: ${formatAction(action)}`),
   ]
 }
 

@@ -1,6 +1,6 @@
 import { mkdirSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { explainCommand, type Family, fix, look, systems } from '@lvs/checks/core'
+import { explainCommand, type Family, fix, inspect, systems } from '@lvs/checks/core'
 import { openStored } from '@lvs/checks/probe'
 import type { Check, Surroundings } from '@lvs/checks/runtime'
 import { type Deadline, exitCodes, type Signal, state } from '@lvs/plugin'
@@ -269,6 +269,6 @@ async function refuseFaulty(
   const [line = ''] = stdout.split(/ \||\n/, 1)
   throw new Refusal(line.replace(/^[A-Z ]+ - /, ''), [
     fix('Correct it, or use --anyway'),
-    look('All problems', `lvs-checks ${quoteWords(words)} -v`),
+    inspect('All problems', `lvs-checks ${quoteWords(words)} -v`),
   ])
 }

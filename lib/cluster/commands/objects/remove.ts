@@ -7,7 +7,7 @@ import { Refusal } from '#site/options/refusal.ts'
 import { type Format, formats } from './files.ts'
 import type { ObjectsOptions } from './options.ts'
 import type { Publication } from './publish/publication.ts'
-import { inspect, publish } from './publish/publish.ts'
+import { previewPublication, publish } from './publish/publish.ts'
 
 /**
  * `lvs-checks objects --remove`. The monitoring system verifies the rest of its configuration first.
@@ -23,7 +23,7 @@ export async function removeFiles(
   if (folder === undefined || cluster === undefined)
     throw new Refusal('--remove requires -o DIR, and --site FILE or --cluster NAME')
   const publication: Publication = { folder, cluster, format, files: [], main }
-  const [changedByHand] = inspect(publication).remarks
+  const [changedByHand] = previewPublication(publication).remarks
   if (changedByHand !== undefined) throw new Refusal(changedByHand)
   const own = await publish(publication, deadline, { verify })
   if (own.refused[0] !== undefined) throw own.refused[0]

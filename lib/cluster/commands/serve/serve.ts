@@ -3,7 +3,7 @@ import { existsSync, mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isMainThread } from 'node:worker_threads'
-import { explainCommand, fix, look } from '@lvs/checks/core'
+import { explainCommand, fix, inspect } from '@lvs/checks/core'
 import { delegateCommands, explainSystemError, statOf } from '@lvs/checks/probe'
 import { version } from '@lvs/checks/runtime'
 import { exitCodes, state } from '@lvs/plugin'
@@ -89,7 +89,7 @@ async function serve(options: ServeOptions, signal: AbortSignal, registry: Loade
     if (codeOf(error) === 'EADDRINUSE')
       return present(
         state('UNKNOWN', 'lvs-checks serve is already running', {
-          actions: [look('Run', 'lvs-checks serve --status')],
+          actions: [inspect('Run', 'lvs-checks serve --status')],
         }),
       )
     const { text } = explainSystemError(`cannot use ${quote(options.folder)}`, error)

@@ -4,7 +4,7 @@ import { rmSync } from 'node:fs'
 import { connect, createServer, type Server, type Socket } from 'node:net'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
-import { describeAge, fix, look } from '@lvs/checks/core'
+import { describeAge, fix, inspect } from '@lvs/checks/core'
 import { group, type Metric, state } from '@lvs/plugin'
 import { codeOf, count } from '@lvs/plugin/text'
 import type { Finding } from '#rules/findings.ts'
@@ -57,7 +57,7 @@ export function describeWork(
   )
 }
 
-const readLog = [look('Read the log', "journalctl -u 'lvs-checks@*'")]
+const readLog = [inspect('Read the log', "journalctl -u 'lvs-checks@*'")]
 
 /** @throws EADDRINUSE if another process works in this folder */
 export async function offerStatus(folder: string, describe: () => Finding): Promise<Server> {

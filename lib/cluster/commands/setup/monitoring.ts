@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
-import { type Action, fix, listSystems, look, orElse, systems } from '@lvs/checks/core'
+import { type Action, fix, inspect, listSystems, orElse, systems } from '@lvs/checks/core'
 import { findFamily, findProgram } from '@lvs/checks/probe'
 import { quoteWord, quoteWords } from '@lvs/plugin/text'
 import type { Generated } from '#site/options/monitored.ts'
@@ -132,7 +132,7 @@ async function askSystemd(unit: string): Promise<Pick<Monitoring, 'isRunning' | 
 }
 
 export function adviseLog(unit: string): Action {
-  return look('Read its log', `sudo journalctl -u ${unit} -n 30`)
+  return inspect('Read its log', `sudo journalctl -u ${unit} -n 30`)
 }
 
 /** A line of the shell with which root runs this program as the user of the monitoring system. */

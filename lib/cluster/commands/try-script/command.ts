@@ -1,4 +1,4 @@
-import { fix, look } from '@lvs/checks/core'
+import { fix, inspect } from '@lvs/checks/core'
 import type { Model } from '@lvs/checks/parsers'
 import {
   type ChildRole,
@@ -68,7 +68,7 @@ async function tryScript(
   const script = scripts.find(({ name }) => name === options.script)
   if (script === undefined)
     return failure('missing', `${located.value.path} has no script ${quote(options.script)}`, [
-      look('List the scripts', 'lvs-checks try-script'),
+      inspect('List the scripts', 'lvs-checks try-script'),
       fix('Name another file with --config FILE'),
     ])
   const role = script.users === undefined ? 'checkers' : 'vrrp'
@@ -107,7 +107,7 @@ async function tryScript(
       `${script.name} was not run, because it may stop keepalived, which moves the VIPs`,
       [
         fix('To run it anyway, use --may-stop-keepalived'),
-        look('Read about a better way', 'lvs-checks explain script-stops-keepalived'),
+        inspect('Read about a better way', 'lvs-checks explain script-stops-keepalived'),
       ],
     )
   const run = await runOnce(launch.value, script.timeout, signal, probes, deadline)

@@ -1,6 +1,6 @@
 import { accessSync, constants, realpathSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { fix, look } from '@lvs/checks/core'
+import { fix, inspect } from '@lvs/checks/core'
 import { changesOf, type Model, type Script } from '@lvs/checks/parsers'
 import {
   accountOf,
@@ -73,7 +73,7 @@ export async function planLaunch(
   }
   if (!mayRun(user.value, path))
     return failure('denied', `the user ${user.value.name} may not run ${quote(path)}`, [
-      look('Check the permissions', `namei -l ${quoteWord(path)}`),
+      inspect('Check the permissions', `namei -l ${quoteWord(path)}`),
     ])
   const started: string = await findStartedPath(path, version, probes.describeFile)
   const facts = await probes.describeFile(path)
@@ -142,7 +142,7 @@ async function findUser(
     // getent takes a number for an id, but keepalived does not.
     if (answer.value.exitCode === 0 && fields[0] !== undefined && !/^\d+$/.test(name)) return success(fields)
     const text = `the ${table === 'passwd' ? 'user' : 'group'} ${quote(name)} does not exist`
-    return failure('missing', text, [look('Read how to fix it', 'lvs-checks explain script-user-missing')])
+    return failure('missing', text, [inspect('Read how to fix it', 'lvs-checks explain script-user-missing')])
   }
   const { user: name, group } = accountOf(script, model)
   const { scriptUser, scriptSecurity } = model.global

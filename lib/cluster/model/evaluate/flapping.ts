@@ -1,5 +1,5 @@
 import { adviseOnCause, type Counted, countCauses, describeCause, joinClauses } from '@lvs/checks/advice'
-import { elsewhere, joinAbout, look, orderBy, placeholder } from '@lvs/checks/core'
+import { elsewhere, inspect, joinAbout, orderBy, placeholder } from '@lvs/checks/core'
 import { foreignKinds } from '@lvs/checks/parsers'
 import { worst } from '@lvs/plugin'
 import { formatPhrase, joinWords, type Phrase, say } from '@lvs/plugin/text'
@@ -75,7 +75,7 @@ export function judgeFlapping(facts: Facts): Problem[] {
   return [problem]
 }
 
-const checkSwitch = elsewhere(look('Check the packet filters and the switch between the directors'))
+const checkSwitch = elsewhere(inspect('Check the packet filters and the switch between the directors'))
 
 export function listRootUpsets(host: string, instance: string, parts: Parts): HostUpset[] {
   return listRoots(findPartners(host, instance, parts))

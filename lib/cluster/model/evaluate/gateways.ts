@@ -1,7 +1,7 @@
 /** With NAT, the answers of real servers must pass the director that has the VIP. Only the whole cluster shows whether they do. */
 
 import { fitToDirectors } from '@lvs/checks/advice'
-import { daemon, elsewhere, fix, groupAlike, look, thisHost, unique } from '@lvs/checks/core'
+import { daemon, elsewhere, fix, groupAlike, inspect, thisHost, unique } from '@lvs/checks/core'
 import { joinWords, say } from '@lvs/plugin/text'
 import { report } from '#rules/cluster.ts'
 import { toProblem } from '../normalize/findings.ts'
@@ -26,7 +26,7 @@ export function judgeGateways(parts: Parts): Problem[] {
     const text = say`${thisHost} has ${joinWords(vips, 2)}, but ${place} ${gateway.address}, the gateway of the real servers`
     const readLog = fitToDirectors(
       directors.flatMap(({ name, manager }) => (name === holder ? { host: name, manager } : [])),
-      name => look(`Find out on ${name} why it lacks the gateway`, daemon.log('-n 50')),
+      name => inspect(`Find out on ${name} why it lacks the gateway`, daemon.log('-n 50')),
     )
     const join = elsewhere(
       fix('Put the instances of the VIP and of the gateway into one vrrp_sync_group, on all directors'),

@@ -1,6 +1,6 @@
 /** The problems of VIPs that follow the leader of a database. */
 
-import { type About, type Action, elsewhere, fix, look, placeholder, unique } from '@lvs/checks/core'
+import { type About, type Action, elsewhere, fix, inspect, placeholder, unique } from '@lvs/checks/core'
 import { joinWords, type Phrase, say } from '@lvs/plugin/text'
 import { report } from '#rules/cluster.ts'
 import { toProblem } from '../normalize/findings.ts'
@@ -34,7 +34,7 @@ function judgeLeadership({ script, members }: Leadership, parts: Parts): Problem
   const vips = unique(members.flatMap(each => each.vips))
   const instances = unique(members.flatMap(each => each.instances))
   const held = joinWords(vips, 3) || 'the role MASTER'
-  const askDatabase = elsewhere(look('Ask the database which host is its leader'))
+  const askDatabase = elsewhere(inspect('Ask the database which host is its leader'))
   const about: About = { vips, instances, trackers: [script] }
   const reportOn = (rule: LeaderRule, host: string, text: Phrase, action: Action): Problem =>
     toProblem(host, report(rule, text, { about, actions: [action] }), parts)

@@ -1,5 +1,5 @@
 import { fitToDirectors } from '@lvs/checks/advice'
-import { addressesOf, daemon, elsewhere, fix, look, thisHost } from '@lvs/checks/core'
+import { addressesOf, daemon, elsewhere, fix, inspect, thisHost } from '@lvs/checks/core'
 import { joinWords, type Phrase, say } from '@lvs/plugin/text'
 import { report } from '#rules/cluster.ts'
 import { findLinks, hasTrait } from '#rules/rule-index.ts'
@@ -100,7 +100,7 @@ function judgeFloating(floating: FloatingAddress, facts: Facts): Problem[] {
   if (master === undefined) {
     const actions = fitToDirectors(
       views.filter(({ host }) => host === holder),
-      name => look(`Find out on ${name} why it is not MASTER`, daemon.log('-n 50')),
+      name => inspect(`Find out on ${name} why it is not MASTER`, daemon.log('-n 50')),
     )
     const text = say`${thisHost} has ${named}, but is not MASTER of ${instance.name}`
     return misplaced(holder, text, { variant: 'no-master', case: 'if clients may still reach it', actions })
@@ -133,7 +133,7 @@ function judgeRoute({ address: vip, holders, floating }: Vip, facts: Facts): Pro
   const text = say`${thisHost} ${role} ${vip}, but does not seem to get its packets: the network may not route them to ${holder}`
   const actions = [
     fix(`Point the route of ${vip} to ${holder}, in the router or in the cloud`),
-    look('See on each director whether the packets arrive', `tcpdump -c 10 -ni any host ${vip}`),
+    inspect('See on each director whether the packets arrive', `tcpdump -c 10 -ni any host ${vip}`),
   ].map(elsewhere)
   return [toProblem(holder, report('vip-not-routed', text, { about: { vips: [vip] }, actions }), facts)]
 }

@@ -1,6 +1,6 @@
 /** No file on a director lists the entries of ipvsadm, a script or ldirectord. Only the cluster knows which ones it needs. */
 
-import { elsewhere, fix, look, shortenKey } from '@lvs/checks/core'
+import { elsewhere, fix, inspect, shortenKey } from '@lvs/checks/core'
 import { reportDrift as report } from '@lvs/checks/rules'
 import { plural, withVerb } from '@lvs/plugin/text'
 import type { Finding } from '#rules/findings.ts'
@@ -26,7 +26,7 @@ export function judgeLostEntries(director: string, { services, findVip, findings
   const it: string = plural(keys.length, 'it', 'them')
   const text: string = `${withVerb(keys.map(shortenKey), 'is', 'are', 3)} missing from the IPVS table`
   const actions = [
-    look('Read the log of the program that fills the table, such as ldirectord'),
+    inspect('Read the log of the program that fills the table, such as ldirectord'),
     elsewhere(fix(`If you have retired ${it}, use a site file that does not list ${it}`)),
   ]
   return [report('virtual-server-missing', text, { about: { services: keys }, actions })]

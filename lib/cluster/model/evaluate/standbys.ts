@@ -1,7 +1,7 @@
 /** Reports the standbys that fail a request for a service which the directors serve themselves. */
 
 import { formatLogCommand } from '@lvs/checks/balancers'
-import { elsewhere, fix, look, thisHost } from '@lvs/checks/core'
+import { elsewhere, fix, inspect, thisHost } from '@lvs/checks/core'
 import { say } from '@lvs/plugin/text'
 import { clusterRules } from '#rules/cluster.ts'
 import type { Facts } from '../facts.ts'
@@ -27,8 +27,8 @@ export function judgeStandbys({ services, findings, findVip, findDirector }: Fac
           `On ${host}, install a valid certificate with its full chain, and reload ${program ?? 'the service'}`,
         )
       : error !== undefined && log !== undefined
-        ? look(`On ${host}, read the whole error`, `sudo ${log}`)
-        : look(
+        ? inspect(`On ${host}, read the whole error`, `sudo ${log}`)
+        : inspect(
             `On ${host}, find the program. Read its log, and compare its settings with those on ${findVip(vip).holders[0] ?? 'the MASTER'}`,
             `sudo ${listSockets(service)} sport = :${port}`,
           )

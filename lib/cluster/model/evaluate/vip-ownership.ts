@@ -6,7 +6,7 @@ import {
   elsewhere,
   groupAlike,
   type Hint,
-  look,
+  inspect,
   runAfter,
   unique,
 } from '@lvs/checks/core'
@@ -20,7 +20,7 @@ import { type Problem, withRule } from '../problem.ts'
 const check = 'check_vip_conflict'
 
 export const checkAdverts: Action = elsewhere(
-  look('On each director, check that the adverts of the other one arrive', 'tcpdump -c 20 -ni any vrrp'),
+  inspect('On each director, check that the adverts of the other one arrive', 'tcpdump -c 20 -ni any vrrp'),
 )
 
 /** Each director hears who answers for a VIP. But only their agents together know which of them has it. */

@@ -8,7 +8,7 @@ import {
   fix,
   formatEndpoint,
   groupAlike,
-  look,
+  inspect,
   type NonEmpty,
   orElse,
   thisHost,
@@ -168,8 +168,8 @@ function reportFailure(own: Group, parts: Parts): Problem {
     names.length === 0 ? '' : `. ${holder ?? 'The director'} sends the clients to ${joinWords(names, 3)}`
   const next: Action =
     names.length > 0 || log === undefined
-      ? look(`Read the log of the website on ${joinWords(names, 3) || 'its servers'}`)
-      : look(`On ${holder}, read the log of ${program?.name}`, `sudo ${log}`)
+      ? inspect(`Read the log of the website on ${joinWords(names, 3) || 'its servers'}`)
+      : inspect(`On ${holder}, read the log of ${program?.name}`, `sudo ${log}`)
   const declare: Action = fix(
     `If it works for clients, give it a page in the site file: websites: { ${name}: { url: /PATH } }`,
   )

@@ -1,6 +1,6 @@
 /** The sentence and the step of a problem may depend on the other problems. Its state does not. */
 
-import { type Action, elsewhere, fix, type Hint, look, orElse } from '@lvs/checks/core'
+import { type Action, elsewhere, fix, type Hint, inspect, orElse } from '@lvs/checks/core'
 import { joinWords } from '@lvs/plugin/text'
 import type { Parts } from '../parts.ts'
 import { type Problem, shareService } from '../problem.ts'
@@ -60,7 +60,7 @@ function adviseOnLeader(problem: Problem, all: readonly Problem[]): Hint {
   const lost = all.find(each => each.rule === 'back-end-down' && shareService(problem, each))
   if (lost === undefined) return problem.actions
   const names: string = joinWords([...(lost.servers ?? [])], 3)
-  const check: Action = look(
+  const check: Action = inspect(
     `${lost.host} cannot use ${names}. If the writable server still runs there, repair the way to it, and promote no other`,
   )
   return [check, ...problem.actions.slice(0, 1).map(orElse)]

@@ -1,7 +1,7 @@
 /** Compares what the directors report about the same back ends. */
 
 import { isUsable, type Server } from '@lvs/checks/balancers'
-import { type Action, isOfLoopback, look, parseEndpoint } from '@lvs/checks/core'
+import { type Action, inspect, isOfLoopback, parseEndpoint } from '@lvs/checks/core'
 import { joinWords, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import type { Director, Parts } from '../parts.ts'
@@ -55,7 +55,7 @@ function compareDirectors(problem: Problem, { directors, trees, findDirector }: 
     : `On ${joinWords(names, 3)}, ${there.name} is ${there.address}, and is up`
   const test: string = `lvs-checks check_vip_service --tcp -H ${quoteWord(target)} -p ${port}`
   const action: Action = isSame
-    ? look(`Find out why only ${names[0]} reaches it. Test the way`, test)
+    ? inspect(`Find out why only ${names[0]} reaches it. Test the way`, test)
     : { kind: 'fix', text: `Give ${there.name} the same address as on ${names[0]}` }
   return {
     ...problem,

@@ -1,7 +1,7 @@
 /** The cells of the table in weigh.ts. */
 
 import { describeRisk, nextStart, withoutForecast } from '@lvs/checks/advice'
-import { type Action, elsewhere, fix, look, shortenKey } from '@lvs/checks/core'
+import { type Action, elsewhere, fix, inspect, shortenKey } from '@lvs/checks/core'
 import { formatCount, joinWords, type Phrase, plural, say } from '@lvs/plugin/text'
 import type { Entry } from '../evidence/evidence.ts'
 import type { Parts } from '../parts.ts'
@@ -39,7 +39,7 @@ function doubt(problem: Problem, { against }: Comparison): Problem {
       ? fix(
           edits[0]?.text ?? 'If clients do not need this page, give the service another url in the site file',
         )
-      : look(
+      : inspect(
           `Test it from the network of your clients. If it works there too, add to the site file: options: { ${check}: { state: [${rule}=ok] } }`,
         )
   return {

@@ -1,6 +1,6 @@
 /** A request only proves the network of the holder. That proof also holds for a standby with the same settings. */
 
-import { familyOf, fix, look, type SettingKind } from '@lvs/checks/core'
+import { familyOf, fix, inspect, type SettingKind } from '@lvs/checks/core'
 import { findScript } from '@lvs/checks/parsers'
 import { findDevice } from '@lvs/checks/simulation'
 import type { Cluster } from '#model/cluster.ts'
@@ -57,7 +57,7 @@ export function checkNetwork(visit: Visit): Hop {
   const isScripted: boolean = difference.kind !== 'link' && findScript(director.model.instances) !== undefined
   const diff: string = writeCommandLine('diff', cluster.naming)
   // The holder may be the wrong one, although it answers our request.
-  const compare = look('Find the wrong setting', diff)
+  const compare = inspect('Find the wrong setting', diff)
   const reason = { id: 'network differs', host, because, actions: [compare] } as const
   if (effect.is === 'stops' && !isScripted) {
     const describe = (names: string): string => `${host} takes over, but cannot serve ${effect.whom} ${names}`

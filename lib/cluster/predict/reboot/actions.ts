@@ -4,7 +4,7 @@ import {
   type Action,
   familyOf,
   fix,
-  look,
+  inspect,
   type NonEmpty,
   networkFolders,
   orElse,
@@ -63,20 +63,20 @@ function removeObstacle(obstacle: Obstacle, facts: NonEmpty<BootFact>, hasSystem
       return [runCommand(`${engine} update --restart unless-stopped ${word}`)]
     case 'unknown restart policy':
       return [
-        look(
+        inspect(
           'Check that its policy is always or unless-stopped',
           `${engine} inspect -f '{{.Name}} {{.HostConfig.RestartPolicy.Name}}' ${name === 'NAME' ? `$(${engine} ps -q)` : word}`,
         ),
       ]
     case 'unknown form':
     case 'undone':
-      return [addToBoot(facts, hasSystemd), orElse(look(`Check ${name} with a reboot at a quiet time`))]
+      return [addToBoot(facts, hasSystemd), orElse(inspect(`Check ${name} with a reboot at a quiet time`))]
     case 'failed':
-      return [look('Find out why', `systemctl status ${word}`)]
+      return [inspect('Find out why', `systemctl status ${word}`)]
     case 'skipped':
-      if (name === 'ufw.service') return [look('Check that it is enabled', 'ufw status')]
-      if (name.startsWith('/')) return [look('Find out why', `nft --check --file ${word}`)]
-      return [look('Find out why', `systemctl status ${word}`)]
+      if (name === 'ufw.service') return [inspect('Check that it is enabled', 'ufw status')]
+      if (name.startsWith('/')) return [inspect('Find out why', `nft --check --file ${word}`)]
+      return [inspect('Find out why', `systemctl status ${word}`)]
     case 'dotted name': {
       const plain: string = posix.join(posix.dirname(name), posix.basename(name).replace(/[^\w-]/g, '-'))
       return [runCommand(`mv ${word} ${quoteWord(plain)}`)]
@@ -94,7 +94,7 @@ function addToBoot(facts: NonEmpty<BootFact>, hasSystemd: boolean): Action {
     case 'keepalived':
       return fix('Install keepalived as a service, and enable it')
     case 'service':
-      return look(
+      return inspect(
         'Find its program, then enable the service of this program',
         `ss -lnp --${name.startsWith('UDP') ? 'udp' : 'tcp'} sport = :${Number(name.split(' ')[1])}`,
       )

@@ -1,4 +1,4 @@
-import { elsewhere, fix, look, rulesFiles } from '@lvs/checks/core'
+import { elsewhere, fix, inspect, rulesFiles } from '@lvs/checks/core'
 import { formatPhrase, joinWords, quoteWord } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern, Problem } from '#model/problem.ts'
@@ -24,7 +24,7 @@ export function judgeConfiguration(cluster: Cluster, host: string, strict: BootA
   const about = { host }
   const subject = 'the loaded configuration'
   const ending = mistakes.find(preventsStart)
-  const test = look('Test the file', `check_keepalived_config --keepalived-test ${quoteWord(file)}`)
+  const test = inspect('Test the file', `check_keepalived_config --keepalived-test ${quoteWord(file)}`)
   const refusal =
     refusedFor === 'test'
       ? { text: 'the file has failed the test of keepalived', actions: [test] }
@@ -56,7 +56,9 @@ export function judgeConfiguration(cluster: Cluster, host: string, strict: BootA
     state: isKnown ? 'WARNING' : 'UNKNOWN',
     text: `keepalived ${isKnown ? 'starts' : 'may start'} with a different configuration`,
     because,
-    actions: [elsewhere(look(`Ask what this file does: use --reload ${host} instead of --reboot ${host}`))],
+    actions: [
+      elsewhere(inspect(`Ask what this file does: use --reload ${host} instead of --reboot ${host}`)),
+    ],
     about,
   }
   return {
@@ -93,7 +95,7 @@ function judgeOthers(
     state: 'UNKNOWN',
     text: `${subject} may be missing from the IPVS table`,
     because: 'the checks do not know which program fills the table',
-    actions: [elsewhere(look(`Check on ${host} that the boot starts this program`))],
+    actions: [elsewhere(inspect(`Check on ${host} that the boot starts this program`))],
     about: aboutServices(unknown, host),
   }
   return { concerns: [concern], changes: [...restored, { effect: 'not found', subject }] }

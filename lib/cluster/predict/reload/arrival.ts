@@ -1,6 +1,6 @@
 /** keepalived has loaded the file. Is it in the kernel too? */
 
-import { look, unique } from '@lvs/checks/core'
+import { inspect, unique } from '@lvs/checks/core'
 import type { TableRow } from '@lvs/checks/simulation'
 import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
@@ -41,7 +41,7 @@ export function confirmArrival(pending: Pending, cluster: Cluster): Prediction {
         ? `keepalived uses the same settings as ${what}`
         : `keepalived has loaded ${what}${table && hasServices ? ', and the kernel has all virtual and real servers' : ''}`
   const unseen = [...listGaps(pending)]
-  const check = look(`On ${host}, run`, 'check_ipvs_drift')
+  const check = inspect(`On ${host}, run`, 'check_ipvs_drift')
   if (table === undefined && hasServices && isLive)
     unseen.push(makeGap(`the IPVS table of ${host}`, 'its agent has not read it', check))
   if (source.description !== undefined && file !== undefined && hasChecksum(loaded.outline?.entries ?? []))

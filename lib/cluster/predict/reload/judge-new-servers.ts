@@ -1,6 +1,6 @@
 /** What the state of its new servers means for the clients of a director. */
 
-import { type Action, elsewhere, fix, groupAlike, joinCommands, look, unique } from '@lvs/checks/core'
+import { type Action, elsewhere, fix, groupAlike, inspect, joinCommands, unique } from '@lvs/checks/core'
 import type { Gap } from '@lvs/plugin'
 import { formatPhrase, joinWords, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
@@ -150,8 +150,8 @@ function adviseCheck(group: Group): Action {
   const lead: string = `On ${group[0].name}, run`
   return elsewhere(
     calls.length > 0
-      ? look(`${lead} as root`, joinCommands(calls))
-      : look(`${lead} check_lvs_realserver with the VIP and the port of the firewall mark`),
+      ? inspect(`${lead} as root`, joinCommands(calls))
+      : inspect(`${lead} check_lvs_realserver with the VIP and the port of the firewall mark`),
   )
 }
 

@@ -1,5 +1,5 @@
 /** In which order several directors should load their files. */
-import { type Action, daemon, elsewhere, fix, look } from '@lvs/checks/core'
+import { type Action, daemon, elsewhere, fix, inspect } from '@lvs/checks/core'
 import type { Event } from '@lvs/checks/simulation'
 import { severity } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
@@ -98,7 +98,7 @@ function finishSteps(
   reloads: readonly Reload[],
   cluster: Cluster,
 ): Step[] {
-  const confirm = { action: look('Run this command again, to see whether keepalived has loaded the file') }
+  const confirm = { action: inspect('Run this command again, to see whether keepalived has loaded the file') }
   const all = cluster.isFilesOnly || cluster.isSaved ? steps : [...steps, confirm]
   const hosts: string[] = reloads.map(({ host }) => host).toSorted()
   return [

@@ -1,6 +1,6 @@
 /** Open connections that break in a failover. */
 
-import { type About, type Action, elsewhere, fix, look, sumOf } from '@lvs/checks/core'
+import { type About, type Action, elsewhere, fix, inspect, sumOf } from '@lvs/checks/core'
 import { count, plural } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Service } from '#model/parts.ts'
@@ -86,8 +86,8 @@ function describeLoss(
     case 'sync fails':
       return [
         `lvs_sync_daemon is configured, but ${to} gets no copies from ${from}`,
-        look(`On ${from} and ${to}, run`, 'ipvsadm -L --daemon'),
-        look(`Check that the packet filter of ${to} accepts the copies, by default on UDP port 8848`),
+        inspect(`On ${from} and ${to}, run`, 'ipvsadm -L --daemon'),
+        inspect(`Check that the packet filter of ${to} accepts the copies, by default on UDP port 8848`),
       ]
     case 'start':
       return [
@@ -110,7 +110,7 @@ function judgeUncounted({ isFilesOnly, situation }: Cluster, courses: readonly S
   if (first === undefined || isFilesOnly) return []
   const { from = '', director } = first
   const host = findSimulated(situation, from)?.kernel?.services ? director : from
-  const check = look(`On ${host}, check that the version is 0.10.0 or later`, 'lvs-checks --version')
+  const check = inspect(`On ${host}, check that the version is 0.10.0 or later`, 'lvs-checks --version')
   const because = `the agent of ${host} does not report the connections of IPVS`
   return [reportUncounted(because, aboutServices(uncounted, host), check)]
 }

@@ -7,8 +7,8 @@ import {
   elsewhere,
   fix,
   groupAlike,
+  inspect,
   joinAbout,
-  look,
   type NonEmpty,
   unique,
 } from '@lvs/checks/core'
@@ -175,7 +175,7 @@ function describeUntestable(group: Group, noun: string): Words {
   const keys: string[] = unique(group.map(({ key }) => `"${toSiteKey(key)}"`))
   const test: string = `Test that once. If it works, write into the site file: failover-tested: [${keys.slice(0, 4).join(', ')}]`
   const steps: Partial<Record<OutcomeReason, Action>> = {
-    'pool unseen': look('See why', 'lvs-checks status'),
+    'pool unseen': inspect('See why', 'lvs-checks status'),
     etcd: fix('Bring the other API servers back first'),
   }
   return {

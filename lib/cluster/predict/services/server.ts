@@ -1,6 +1,6 @@
 /** A server dies, or is stopped: a real server of IPVS, a back end of a proxy, or a host with several of them. */
 
-import { elsewhere, fix, groupAlike, look, unique } from '@lvs/checks/core'
+import { elsewhere, fix, groupAlike, inspect, unique } from '@lvs/checks/core'
 import type { Gap } from '@lvs/plugin'
 import { count, joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
@@ -62,7 +62,7 @@ export function predictServerStop(cluster: Cluster, host: Subject): Prediction {
   if (doubts.length > 0 && progress.uses.length === 0)
     return makePrediction(question, { outcome: `keepalived does not manage ${name}`, concerns: doubts })
   const { services, concerns, unseen } = predictServerFailure(cluster, host)
-  const ask = look('Ask the directors: run the command without --files-only')
+  const ask = inspect('Ask the directors: run the command without --files-only')
   const unread = isFilesOnly
     ? [reportUncounted(`files do not show the connections of ${name}`, { realServers: addresses }, ask)]
     : judgeTables(cluster, progress.shares)
@@ -72,7 +72,7 @@ export function predictServerStop(cluster: Cluster, host: Subject): Prediction {
     addresses.length === 0 ||
     (progress.shares.length === 0 && progress.uses.length > 0) ||
     (progress.binding !== 'unknown' && progress.service !== 'unknown')
-  const check = elsewhere(look(`On ${name}, run`, 'check_lvs_realserver'))
+  const check = elsewhere(inspect(`On ${name}, run`, 'check_lvs_realserver'))
   const gap = makeGap(`the service and the VIPs on ${name}`, 'no agent has reported them', check)
   return makePrediction(question, {
     outcome: describeProgress(progress, isSeen),

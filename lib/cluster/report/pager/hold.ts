@@ -1,5 +1,5 @@
 /** Results that must not change the state. A monitoring host that sees nothing reports that once, through the service Clients. */
-import { type Action, look } from '@lvs/checks/core'
+import { type Action, inspect } from '@lvs/checks/core'
 import { state } from '@lvs/plugin'
 import { formatPhrase } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
@@ -30,7 +30,7 @@ export function holdAlarm(previous: Previous, { brief = [] }: Cluster, status: s
   const harm = brief.find(({ place }) => place === 'service')
   if (harm === undefined || !previous.isHard || (last !== 'WARNING' && last !== 'CRITICAL')) return undefined
   const text: string = `${beginSentence(formatPhrase(harm.text))}, so the alarm stays`
-  const actions: Action[] = [look('Look next on the monitoring host', status)]
+  const actions: Action[] = [inspect('Look next on the monitoring host', status)]
   return { ...state(last, makeRobust(text), { actions }), memory: repeatMemory(previous) }
 }
 

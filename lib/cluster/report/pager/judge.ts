@@ -1,4 +1,4 @@
-import { type Action, look, type NonEmpty, unique } from '@lvs/checks/core'
+import { type Action, inspect, type NonEmpty, unique } from '@lvs/checks/core'
 import { type State, state } from '@lvs/plugin'
 import { count, formatPhrase, isContinuation, upperFirst } from '@lvs/plugin/text'
 import type { Harm } from '#model/fault.ts'
@@ -226,10 +226,10 @@ function writeReason(cause: Cause | undefined, { reason }: CauseWords, writer: W
 
 /** There is always one thing to do. */
 function listOwnSteps({ steps }: CauseWords, { status }: Writer): readonly NextStep[] {
-  const action: Action = { ...look('Run', status), isSelfEvident: true }
+  const action: Action = { ...inspect('Run', status), isSelfEvident: true }
   return steps.length > 0 ? steps : [makeStep('look next on the monitoring host', action, true)]
 }
 
 function listHints(steps: readonly NextStep[], { status }: Writer): Action[] {
-  return unique(steps.map(({ action }) => writeStep(action, status))).map(each => look(each))
+  return unique(steps.map(({ action }) => writeStep(action, status))).map(each => inspect(each))
 }

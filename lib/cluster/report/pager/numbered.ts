@@ -1,4 +1,4 @@
-import { fix, look } from '@lvs/checks/core'
+import { fix, inspect } from '@lvs/checks/core'
 import { state } from '@lvs/plugin'
 import type { Finding } from '#rules/findings.ts'
 import type { Previous } from '#wire/memory.ts'
@@ -30,5 +30,5 @@ export function judgeNumbered(number: number, { states, memory, receipt }: Previ
     )
   if (memory !== undefined || isOk) return state('OK', 'No news: the main service has the alarm')
   const text = 'The check cannot tell whether this problem has ended: the main service has no result'
-  return state('UNKNOWN', text, { actions: [look('Read the output of the main service')] })
+  return state('UNKNOWN', text, { actions: [inspect('Read the output of the main service')] })
 }

@@ -1,6 +1,6 @@
 /** The question about redundancy: the faults that clients do not feel yet, and the weaknesses of the next failover. */
 
-import { type Action, describeAge, look, unique } from '@lvs/checks/core'
+import { type Action, describeAge, inspect, unique } from '@lvs/checks/core'
 import { overload } from '@lvs/plugin/runner'
 import { joinWords, withVerb } from '@lvs/plugin/text'
 import { isAftermath } from '#diagnose/aftermath.ts'
@@ -195,7 +195,7 @@ function listWeaknesses({ outlook, cluster }: Summary, notified: Levels): [Cause
     state: 'WARNING',
     about: {},
     text: 'the next failover had a weakness, and the check cannot tell yet whether it has ended',
-    actions: [look('See each failure on the monitoring host', command)],
+    actions: [inspect('See each failure on the monitoring host', command)],
   }
   return [...found, [unknown, toLevels(kept, 'WARNING')]]
 }

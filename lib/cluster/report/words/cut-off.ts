@@ -1,4 +1,4 @@
-import { type Action, elsewhere, look } from '@lvs/checks/core'
+import { type Action, elsewhere, inspect } from '@lvs/checks/core'
 import { joinWords } from '@lvs/plugin/text'
 import type { CutOff, SignOfLife } from '#diagnose/details.ts'
 
@@ -9,7 +9,7 @@ export function adviseCutOff({ hosts, from, sign }: CutOff, addresses: readonly 
   const packets: string =
     from === undefined || addresses[0] === undefined ? 'icmp or icmp6' : `host ${addresses[0]}`
   const text = `Check ${way}. ${first} is running: ${describeSign(sign)}. On ${first}, watch what arrives`
-  return elsewhere(look(text, `tcpdump -c 20 -ni any ${packets}`))
+  return elsewhere(inspect(text, `tcpdump -c 20 -ni any ${packets}`))
 }
 
 function describeSign(sign: SignOfLife): string {

@@ -1,6 +1,6 @@
 /** Sentences about the next failover of a cluster at rest. */
 
-import { type Action, elsewhere, look } from '@lvs/checks/core'
+import { type Action, elsewhere, inspect } from '@lvs/checks/core'
 import type { Gap } from '@lvs/plugin'
 import { count, formatHint } from '@lvs/plugin/text'
 import type { RestingOutlook } from '#diagnose/at-rest.ts'
@@ -57,5 +57,5 @@ export function adviseWeakness({ actions, location }: Weakness, command: string)
       at > 0 || location === undefined ? action : { ...action, text: `${action.text} (${location})` },
     ),
   )
-  return placed.length > 0 ? placed.slice(0, 2) : [elsewhere(look('See each failure', command))]
+  return placed.length > 0 ? placed.slice(0, 2) : [elsewhere(inspect('See each failure', command))]
 }

@@ -1,7 +1,7 @@
 /** The sentence and the step for several pools with one cause. */
 
 import { describeDefect, splitAddress } from '@lvs/checks/balancers'
-import { type Action, look, type NonEmpty, parseAddress, type SettingKind } from '@lvs/checks/core'
+import { type Action, inspect, type NonEmpty, parseAddress, type SettingKind } from '@lvs/checks/core'
 import { count, joinWords, plural, quoteWord, withVerb } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import type { Fault, SharedCause } from '#model/fault.ts'
@@ -74,12 +74,12 @@ export function adviseOnShared(
 }
 
 function chooseAction({ kind, name, servers }: SharedCause): Action {
-  if (kind === 'port') return look(`Look for a firewall that blocks port ${name}`)
+  if (kind === 'port') return inspect(`Look for a firewall that blocks port ${name}`)
   const hosts: string[] = servers.flatMap(({ address }) => splitAddress(address).host || [])
   if (kind === 'resolver')
-    return look('Check the name servers of the proxy', hosts[0] && `getent hosts ${quoteWord(hosts[0])}`)
+    return inspect('Check the name servers of the proxy', hosts[0] && `getent hosts ${quoteWord(hosts[0])}`)
   const address: string | undefined = hosts.find(each => parseAddress(each))
-  return look(
+  return inspect(
     'If the servers are running, check the packet filter, the link and the route',
     address && `ip route get ${quoteWord(address)}`,
   )

@@ -1,4 +1,4 @@
-import { type Action, describeAge, fix, look } from '@lvs/checks/core'
+import { type Action, describeAge, fix, inspect } from '@lvs/checks/core'
 import { quoteWord } from '@lvs/plugin/text'
 import type { Stay } from '#diagnose/details.ts'
 import type { StayReason } from '#diagnose/stay/reason.ts'
@@ -41,7 +41,7 @@ export function adviseStay(stay: Stay | undefined): NextStep[] {
 
 function adviseNotify({ program, starts, refusal }: NonNullable<Stay['notify']>): Action {
   if (refusal !== undefined) return explainRefusal(program, refusal)[1]
-  return look(
+  return inspect(
     `Find out whether ${starts === undefined ? program : `the start of ${starts}`} has failed, because keepalived does not log the exit code`,
     starts === undefined ? undefined : `journalctl -n 30 -u ${quoteWord(starts)}`,
   )

@@ -7,7 +7,7 @@ import {
   fix,
   groupAlike,
   type Hint,
-  look,
+  inspect,
   mergeHints,
   orderBy,
   shortenKey,
@@ -246,8 +246,8 @@ function adviseOnNat({ rule, values, services, servers: named }: Problem, cluste
     rule === 'clients-unanswered' || ((values.reason ?? rule) === 'no-answer' && values.isConnected !== true)
   if (servers.length === 0 || holder === undefined || !isUnheard) return []
   const hosts: string[] = [...(named ?? new Set(servers.map(({ address }) => cluster.index.nameOf(address))))]
-  const route = look(`With NAT, the answers must pass ${holder}. Check the gateway`, 'ip route')
-  const snat = look('If it should use SNAT or MASQUERADE, check both settings', showSnat)
+  const route = inspect(`With NAT, the answers must pass ${holder}. Check the gateway`, 'ip route')
+  const snat = inspect('If it should use SNAT or MASQUERADE, check both settings', showSnat)
   return [
     makeStep(`look next on ${joinWords(hosts, 3)}`, route, true),
     makeStep(`then on ${holder}, as root`, snat, true),
@@ -272,9 +272,9 @@ function adviseOnPing({ place, rule, host }: Problem, { realServers }: Cluster):
   if (place !== 'real server') return []
   const address = realServers.find(({ name }) => name === host)?.addresses[0] ?? host
   if (rule === 'slow')
-    return [look(`Check the load of ${host} and of its switch port`, `ping -c 5 ${address}`)]
+    return [inspect(`Check the load of ${host} and of its switch port`, `ping -c 5 ${address}`)]
   if (!hasTrait(rule, 'silent host')) return []
-  return [look(`Check whether ${host} is running, and whether a director reaches it`, `ping ${address}`)]
+  return [inspect(`Check whether ${host} is running, and whether a director reaches it`, `ping ${address}`)]
 }
 
 type PlaceToInspect = readonly [where: string, command: string, words?: string]
@@ -339,7 +339,7 @@ function makeSteps(places: readonly PlaceToInspect[], first: string): NextStep[]
   return places.map(([where, command, words], at) =>
     makeStep(
       `${at === 0 ? first : 'then'} ${where}`,
-      words === undefined ? { ...look('Run', command), isSelfEvident: true } : look(words, command),
+      words === undefined ? { ...inspect('Run', command), isSelfEvident: true } : inspect(words, command),
       true,
     ),
   )

@@ -1,7 +1,7 @@
 /** Changes and differences in an alarm. They are facts, so no sentence here calls one the cause. */
 
 import { fitToDirectors } from '@lvs/checks/advice'
-import { daemon, fix, look, splitWarning, unique } from '@lvs/checks/core'
+import { daemon, fix, inspect, splitWarning, unique } from '@lvs/checks/core'
 import { count, joinWords, plural } from '@lvs/plugin/text'
 import { formatTime } from '#core/time.ts'
 import type { Cluster } from '#model/cluster.ts'
@@ -81,11 +81,11 @@ function adviseUndo(edit: Suspect, { isClear, moreSince }: Inquiry, cluster: Clu
   const command: string | undefined = moreSince === undefined ? undefined : writeDiff(moreSince, cluster)
   const more: string = command === undefined ? '' : '. To see all changes'
   if (!isClear)
-    return makeStep(`look first on ${hosts}`, look(`Undo the change if it is wrong${more}`, command), true)
+    return makeStep(`look first on ${hosts}`, inspect(`Undo the change if it is wrong${more}`, command), true)
   const ofRule: string = edit.after === undefined ? 'Restore this rule' : 'Remove this rule'
   return makeStep(
     `fix it on ${hosts}`,
-    look(`${findChain(edit) ? ofRule : 'Undo this change'}${more}`, command),
+    inspect(`${findChain(edit) ? ofRule : 'Undo this change'}${more}`, command),
     true,
   )
 }
@@ -125,7 +125,7 @@ export function adviseOnConsole(
   const call: string[] =
     nat && !findDirector(host) ? ['--call', `check_lvs_realserver --method NAT -p ${nat.port}`] : []
   const text: string = `On the console of ${joinWords(hosts, 3)}, see what has changed there`
-  return [makeStep('also', look(text, `sudo ${writeCommandLine('status', ['-v', ...call])}`), false)]
+  return [makeStep('also', inspect(text, `sudo ${writeCommandLine('status', ['-v', ...call])}`), false)]
 }
 
 const recently: string = `${incubation / 60_000}m`
@@ -133,7 +133,7 @@ const recently: string = `${incubation / 60_000}m`
 /** The choice of the suspects may be wrong. */
 export function adviseOnMore(inquiry: Inquiry, cluster: Cluster): NextStep[] {
   if (inquiry.moreSince === undefined || findEdit(inquiry)) return []
-  return [makeStep('also', look('See all changes', writeDiff(inquiry.moreSince, cluster)), false)]
+  return [makeStep('also', inspect('See all changes', writeDiff(inquiry.moreSince, cluster)), false)]
 }
 
 const signs: Readonly<Record<UnprovenHarm['sign'], string>> = {

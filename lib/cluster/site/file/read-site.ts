@@ -1,5 +1,5 @@
 import { dirname } from 'node:path'
-import { fix, type Hint, look } from '@lvs/checks/core'
+import { fix, type Hint, inspect } from '@lvs/checks/core'
 import { formatAction } from '@lvs/plugin/text'
 import {
   type Document,
@@ -215,7 +215,7 @@ function refuseExcess(yaml: string, file: string): void {
     Array.from(parser.next(token))
     if (parser.stack.length > limits.depth)
       throw refuse(`the settings are nested too deeply: the limit is ${limits.depth} levels`, [
-        look('Check the brackets and the indentation'),
+        inspect('Check the brackets and the indentation'),
       ])
     if (++tokens > limits.tokens)
       throw refuse(

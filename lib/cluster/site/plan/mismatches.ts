@@ -1,4 +1,4 @@
-import { fix, formatEndpoint, type Hint, look, parseAddress, unique } from '@lvs/checks/core'
+import { fix, formatEndpoint, type Hint, inspect, parseAddress, unique } from '@lvs/checks/core'
 import { advise, plural, quote, withVerb } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import { listAllServers } from '#parsers/keepalived/all-servers.ts'
@@ -72,7 +72,9 @@ function refuseUnknownServers(named: readonly string[], blocks: readonly Virtual
     throw new Refusal(
       `the real ${plural(missing.length, 'server', 'servers')} ${withVerb(missing, 'is', 'are', 3)} missing from the IPVS table`,
       [
-        look(`Check the service on ${missing[0]}: a program such as ldirectord removes a failed real server`),
+        inspect(
+          `Check the service on ${missing[0]}: a program such as ldirectord removes a failed real server`,
+        ),
         fix('If you have removed it on purpose, remove it from the site file too'),
       ],
     )

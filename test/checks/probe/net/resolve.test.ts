@@ -1,6 +1,6 @@
 import type { LookupAddress, LookupAllOptions } from 'node:dns'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
-import { look } from '../../../../lib/checks/core/action.ts'
+import { inspect } from '../../../../lib/checks/core/action.ts'
 import { resolve } from '../../../../lib/checks/probe/net/resolve.ts'
 import { makeManualDeadline, within } from '../../../support/deadline.ts'
 
@@ -37,7 +37,7 @@ describe('an address needs no name server, and gets its canonical form', () => {
 
 describe('names', () => {
   const name = 'vip.example.com'
-  const hint = [look('Check the name', `getent hosts ${name}`)]
+  const hint = [inspect('Check the name', `getent hosts ${name}`)]
   const found = [
     { address: '2001:db8::10', family: 6 },
     { address: '192.0.2.10', family: 4 },

@@ -1,4 +1,4 @@
-import { look } from '../../../../lib/checks/core/action.ts'
+import { inspect } from '../../../../lib/checks/core/action.ts'
 import { failure } from '../../../../lib/checks/probe/outcome.ts'
 import type { HttpAttempt, Searched } from '../../../../lib/checks/vip-service/facts.ts'
 import type { Scenario, Scenarios } from '../../../support/scenario.ts'
@@ -337,7 +337,7 @@ const failures: Scenarios = {
     {
       ...refused,
       trouble: failure('denied', 'the firewall of this host drops the packets', [
-        look('Run', 'nft list ruleset'),
+        inspect('Run', 'nft list ruleset'),
       ]),
     },
     [],

@@ -1,7 +1,7 @@
 /** Explains why the access logs do not show the requests of the last seconds. */
 
 import { joinWords, quoteWord } from '@lvs/plugin/text'
-import { fix, type Hint, look } from '#core/action.ts'
+import { fix, type Hint, inspect } from '#core/action.ts'
 import { type Failure, failure } from '#probe/outcome.ts'
 import { reportSource, type SourceReport } from '../../source.ts'
 import { listPoolNames } from '../../tree.ts'
@@ -28,7 +28,7 @@ function explain(problem: LogProblem, path: string): Failure {
     case 'open to all':
       return failure('untrusted', 'every user may write to it', [fix('Protect it', `chmod o-w ${path}`)])
     case 'disk full':
-      return failure('missing', 'its disk is full', [look('Free some space', `df -h ${path}`)])
+      return failure('missing', 'its disk is full', [inspect('Free some space', `df -h ${path}`)])
     case 'other format':
       return failure('malformed', 'its lines differ from its log_format', [fix('Reload nginx')])
     case 'closed':

@@ -1,5 +1,5 @@
 import { count, joinWords, listSome, say, withVerb } from '@lvs/plugin/text'
-import { daemon, fix, look, runAfter } from '#core/action.ts'
+import { daemon, fix, inspect, runAfter } from '#core/action.ts'
 import { addressesOf, fullLength } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { hostAt } from '#core/phrase.ts'
@@ -114,7 +114,7 @@ export function judgeStrays(
 export function judgeTimeouts(services: readonly Service[], config: string): Finding[] {
   if (services.length === 0) return []
   const text = `${joinWords(services.map(nameService))}: at least one persistence timeout differs from ${config}`
-  const actions = [look('Show the timeouts in seconds', 'sudo ipvsadm -Ln')]
+  const actions = [inspect('Show the timeouts in seconds', 'sudo ipvsadm -Ln')]
   const about = { services: services.map(formatService) }
   return [report('persistence-differs', text, { about, values: { config }, actions })]
 }

@@ -1,6 +1,6 @@
 import { type Deadline, remaining } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
-import { elsewhere, fix, look } from '#core/action.ts'
+import { elsewhere, fix, inspect } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
 import type { Neighbour } from '#parsers/host/neighbour.ts'
 import type { Verdict } from '#probe/host/health/verdict.ts'
@@ -100,14 +100,14 @@ export function reportOwners(
   if (verdict.result !== 'failed') return verdict
   if (isMisdelivered) {
     const text = `only broadcasts reach ${macs[0]}: another host or switch port may have this MAC address`
-    const hint = [look(`Look up ${macs[0]} in the switch: a cloned machine may have it, or port security`)]
+    const hint = [inspect(`Look up ${macs[0]} in the switch: a cloned machine may have it, or port security`)]
     return { ...verdict, cause: 'misdelivered', text, hint }
   }
   if (macs.length === 1) return verdict
   if (macs.length === 0) {
     const text = 'no host answers ARP or NDP: switched off, or not in this VLAN'
     const hint = [
-      look(`Check whether ${address} is switched on, its network settings, and its cable or VLAN`),
+      inspect(`Check whether ${address} is switched on, its network settings, and its cable or VLAN`),
     ]
     return { ...verdict, cause: 'no-host', text, hint }
   }

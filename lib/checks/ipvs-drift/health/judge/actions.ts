@@ -1,5 +1,5 @@
 import { quoteWord } from '@lvs/plugin/text'
-import { type Action, daemon, elsewhere, fix, type Hint, look, runAfter } from '#core/action.ts'
+import { type Action, daemon, elsewhere, fix, type Hint, inspect, runAfter } from '#core/action.ts'
 import { putServer } from '#shared/ipvs-commands.ts'
 import { isFailed, type ServerInService, type ServerPair } from '../../compare/compare.ts'
 import type { ServerStatus } from '../../compare/differences.ts'
@@ -69,7 +69,7 @@ function adviseCause(pair: ServerPair): Hint | undefined {
   if (health.answersOthers) {
     return [
       elsewhere(fix(`Allow this director in the packet filter of ${address}`)),
-      look('Then test it from here', `ping ${address}`),
+      inspect('Then test it from here', `ping ${address}`),
     ]
   }
   const place = placeOf(
@@ -88,7 +88,7 @@ function adviseCause(pair: ServerPair): Hint | undefined {
   if (cause === 'silent' && health.passesOthers)
     return [
       elsewhere(
-        look(
+        inspect(
           `Look for a packet filter that drops this port of ${address}. The host is running: it passes another health check`,
         ),
       ),
@@ -96,26 +96,26 @@ function adviseCause(pair: ServerPair): Hint | undefined {
   if (health.answersArp) {
     return [
       fix(`${address} is running: allow this director in its packet filter`),
-      look('Then check its switch port: VLAN, port security'),
+      inspect('Then check its switch port: VLAN, port security'),
     ].map(elsewhere)
   }
   // A service that only hangs would accept connections.
   if (cause === 'silent') {
     return [
-      look(`Check whether ${address} is running`, `ping ${address}`),
+      inspect(`Check whether ${address} is running`, `ping ${address}`),
       elsewhere(fix('If it is, allow this director in its packet filter')),
     ]
   }
   if (kind !== 'answer' || url === undefined) return hint ?? [adviseInspection(pair)]
   const header = host === undefined ? '' : ` -H ${quoteWord(`Host: ${host}`)}`
-  const seeAnswer: Action = look('See what it answers', `curl -gi${header} ${quoteWord(url)}`)
+  const seeAnswer: Action = inspect('See what it answers', `curl -gi${header} ${quoteWord(url)}`)
   const correction: Action | undefined = adviseCorrection(health, place)
   if (correction !== undefined) return [correction, seeAnswer]
   return [
     seeAnswer,
     health.asksRole
       ? elsewhere(
-          look(
+          inspect(
             'Check which server has this role. Keep the health check: it keeps clients away from the other servers',
           ),
         )
@@ -129,5 +129,5 @@ function adviseInspection({ expected: { real, port } }: ServerPair): Action {
     [0, port].includes(checker.port ?? 0) ? checker.type : `${checker.type} on port ${checker.port}`,
   )
   const names = checks.join(', ') || 'no health check'
-  return look(`Check the service on ${real.address} (${names})`, daemon.log('', real.address))
+  return inspect(`Check the service on ${real.address} (${names})`, daemon.log('', real.address))
 }

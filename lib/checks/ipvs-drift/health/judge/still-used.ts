@@ -1,5 +1,5 @@
 import { type Phrase, say } from '@lvs/plugin/text'
-import { daemon, fix, look, runAfter } from '#core/action.ts'
+import { daemon, fix, inspect, runAfter } from '#core/action.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { hostAt, listPhrases } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
@@ -38,7 +38,7 @@ export function judgeIgnored(services: readonly ServiceDrift[]): Finding[] {
       about: aboutServers(ignored),
       values: { ...valuesOf(pairs), isOnce, seconds },
       actions: [
-        look('Check whether its health checker hangs', 'check_lvs_director'),
+        inspect('Check whether its health checker hangs', 'check_lvs_director'),
         isOnce ? runAfter('If this alarm lasts,', daemon.restart) : fix('Restart it', daemon.restart),
       ],
     }),
@@ -56,7 +56,9 @@ function judgeEarly(failed: readonly ServerInService[]): Finding[] {
       case: 'if -t is too short',
       about: aboutServers(failed),
       values: { ...valuesOf(pairs), neededTimeout: needs },
-      actions: [look(`To find out whether its health checker hangs, give this check more time: -t ${needs}`)],
+      actions: [
+        inspect(`To find out whether its health checker hangs, give this check more time: -t ${needs}`),
+      ],
     }),
   ]
 }

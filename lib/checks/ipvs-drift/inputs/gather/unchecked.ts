@@ -1,5 +1,5 @@
 import { joinWords } from '@lvs/plugin/text'
-import { daemon, fix, look, orElse } from '#core/action.ts'
+import { daemon, fix, inspect, orElse } from '#core/action.ts'
 import { type Noting, noteGap } from '#probe/gaps.ts'
 import { type Failure, failure } from '#probe/outcome.ts'
 import { compareFacts, type ServiceDrift } from '../../compare/compare.ts'
@@ -22,7 +22,7 @@ export function noteUnchecked(facts: DriftFacts, options: DriftOptions, probes: 
   if (hasFailed && settings.size === 0) settings.add(hiddenSettings)
   if (settings.size > 0) noteGap(joinWords([...settings]), explainUnread(table), probes)
   if (isWhole && expected.syncDaemon && !table.daemons?.length) {
-    const isNeeded = look('Check whether one should run', 'check_lvs_director')
+    const isNeeded = inspect('Check whether one should run', 'check_lvs_director')
     const problem = table.daemons
       ? failure('missing', 'no sync daemon runs', [isNeeded])
       : explainUnread(table)
@@ -31,7 +31,7 @@ export function noteUnchecked(facts: DriftFacts, options: DriftOptions, probes: 
   const doubtful = services.find(({ twin }) => twin === 'either')
   if (doubtful !== undefined) {
     const text = 'the sorry server is also a real server, whose health checks were not all repeated'
-    const hint = [look('Check on the director whether the quorum is lost', daemon.log('-n 5', 'quorum'))]
+    const hint = [inspect('Check on the director whether the quorum is lost', daemon.log('-n 5', 'quorum'))]
     const hasScript = doubtful.pairs.some(({ expected }) =>
       expected.real.checkers.some(({ type }) => type === 'MISC_CHECK'),
     )

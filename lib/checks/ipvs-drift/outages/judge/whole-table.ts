@@ -1,6 +1,6 @@
 import { count, listSome } from '@lvs/plugin/text'
 import { keepModules } from '#advice/lasting.ts'
-import { type Action, daemon, elsewhere, fix, look, runCommand } from '#core/action.ts'
+import { type Action, daemon, elsewhere, fix, inspect, runCommand } from '#core/action.ts'
 import type { Service } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
 import type { TableService } from '#parsers/ipvs/table.ts'
@@ -31,8 +31,8 @@ export function judgeForeign(
   const text = `${what} in the IPVS table ${common > 1 ? 'are' : 'is'} in ${config}: is ${whose} another director's?`
   const action =
     saved === true
-      ? elsewhere(look('Run the check on the director with this file', 'check_ipvs_drift'))
-      : look('Compare them before you reload keepalived', [
+      ? elsewhere(inspect('Run the check on the director with this file', 'check_ipvs_drift'))
+      : inspect('Compare them before you reload keepalived', [
           'ipvsadm -Ln',
           daemon.search('grep -r virtual_server'),
         ])

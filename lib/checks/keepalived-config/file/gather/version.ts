@@ -1,4 +1,4 @@
-import { fix, look } from '#core/action.ts'
+import { fix, inspect } from '#core/action.ts'
 import { readFiles } from '#parsers/keepalived/read-config.ts'
 import type { ConfigFiles } from '#parsers/keepalived/sources.ts'
 import {
@@ -22,7 +22,7 @@ export function noteUnknownVersion(files: ConfigFiles, isContained: boolean, pro
   if (version === unknownVersion) {
     const text = `cannot read the version of keepalived from its program: the check reads the file as ${newestVersion} does`
     const hint = [
-      look(`Find the version${isContained ? ' in the container' : ''}`, 'keepalived --version'),
+      inspect(`Find the version${isContained ? ' in the container' : ''}`, 'keepalived --version'),
       fix('Then use --keepalived-version VERSION'),
     ]
     noteGap('the version of keepalived', failure('malformed', text, hint), probes)

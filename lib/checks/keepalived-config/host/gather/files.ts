@@ -1,7 +1,7 @@
 import type { Deadline } from '@lvs/plugin'
 import { quoteWord, say } from '@lvs/plugin/text'
 import { runInside } from '#advice/fit-hints.ts'
-import { fix, look, orElse } from '#core/action.ts'
+import { fix, inspect, orElse } from '#core/action.ts'
 import type { HmacKey, Model, Script } from '#parsers/keepalived/model.ts'
 import { nameOf } from '#parsers/keepalived/report.ts'
 import type { FileFacts } from '#probe/files/file-facts.ts'
@@ -126,7 +126,7 @@ async function lintKeyFile(
   const unusable = (problem: string): HostDiagnostic[] => {
     const effect = isActive ? 'auth_hmac and does not sign its adverts' : 'this key'
     const text = `${subject} ${problem}: keepalived ignores ${effect} (${owner})`
-    const hint = [look('Check the path after file: on this line')]
+    const hint = [inspect('Check the path after file: on this line')]
     return [{ rule: 'hmac-key-missing', text, hint, ...facts }]
   }
   if (!about.ok) return about.kind === 'missing' ? unusable('does not exist') : []

@@ -1,5 +1,5 @@
 import { quote, quoteWord } from '@lvs/plugin/text'
-import { type Action, fix, look, runCommand } from '#core/action.ts'
+import { type Action, fix, inspect, runCommand } from '#core/action.ts'
 import type { GlobalModel, Model, Script } from '#parsers/keepalived/model.ts'
 import { changesOf } from '#parsers/keepalived/version.ts'
 import type { Changeable, FileFacts } from '#probe/files/file-facts.ts'
@@ -68,7 +68,7 @@ async function lintProgram(
   if (!program.startsWith('/')) return []
   const script = `script ${quote(program)}`
   const found = await describeFile(program)
-  const hint = [look('Check the path', `ls -l ${quoteWord(program)}`)]
+  const hint = [inspect('Check the path', `ls -l ${quoteWord(program)}`)]
   const missing = (problem: string): HostDiagnostic[] => [
     { rule: 'script-missing', text: `${script} ${problem}`, hint },
   ]

@@ -1,5 +1,5 @@
 import { quoteWord } from '@lvs/plugin/text'
-import { daemon, fix, look, runAfter, splitWarning } from '#core/action.ts'
+import { daemon, fix, inspect, runAfter, splitWarning } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'
 import type { Finding } from '#findings.ts'
 import type { DirectorView } from '../../director-view.ts'
@@ -50,7 +50,7 @@ function judgeFile({ facts, loaded, age }: DirectorView): Finding[] {
   if (instances.length === 0 && virtualServers === 0) {
     const text = `${file} contains neither an instance nor a virtual server`
     const useId = `If the id of this host is not ${configId}, use --config-id ID: lines with another @ID were ignored`
-    const actions = [conditional ? fix(useId) : look('Check the file', lint)]
+    const actions = [conditional ? fix(useId) : inspect('Check the file', lint)]
     return [report('nothing-configured', text, { values: { file }, actions })]
   }
   if (newest === undefined || loaded !== 'no' || age === undefined) return []
@@ -61,7 +61,7 @@ function judgeFile({ facts, loaded, age }: DirectorView): Finding[] {
     ...daemon.reload,
     cutsOff: ['anything that the change removes'],
   })
-  const actions = [look('Check the change', lint), load]
+  const actions = [inspect('Check the change', lint), load]
   const details = [`keepalived has been running for ${describeAge(age)}`]
   return [report('config-not-loaded', text, { values, actions, details })]
 }

@@ -1,7 +1,7 @@
 import { state } from '@lvs/plugin'
 import { count, joinWords, type Phrase, say } from '@lvs/plugin/text'
 import { keepModules } from '#advice/lasting.ts'
-import { type Action, daemon, fix, look, runAfter, runCommand } from '#core/action.ts'
+import { type Action, daemon, fix, inspect, runAfter, runCommand } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Values } from '#core/values.ts'
@@ -55,13 +55,13 @@ function reportAbsence(view: DirectorView, reading: KeepalivedReading): Finding 
 function hintToStart(view: DirectorView, other: number | undefined): Action[] {
   if (isWithoutModule(view)) return [keepModules(runCommand(['modprobe ip_vs', daemon.start]), ['ip_vs'])]
   if (hasTrouble(view, 'gave-up'))
-    return [look('Find the error', daemon.lint), runAfter('Fix it, then', daemon.start)]
+    return [inspect('Find the error', daemon.lint), runAfter('Fix it, then', daemon.start)]
   const start = runCommand(daemon.start)
   if (other === undefined && mayHaveNone(view))
     return [start, fix('If another program fills the IPVS table of this director, use --no-keepalived')]
-  if (other === undefined) return [start, look('Find out why it ended', daemon.log('-n 50'))]
+  if (other === undefined) return [start, inspect('Find out why it ended', daemon.log('-n 50'))]
   const enter = `nsenter -t ${other} -n check_lvs_director`
-  return [start, look(`If you mean process ${other} in another network namespace`, enter)]
+  return [start, inspect(`If you mean process ${other} in another network namespace`, enter)]
 }
 
 /** The IPVS table has virtual servers, although keepalived.conf does not exist. */
@@ -129,7 +129,7 @@ function judgeMissing(view: DirectorView, { children, arguments: given }: Keepal
   // A process without a pid file may be any of them.
   const nameless = children.filter(({ role }) => role === undefined).length
   if (missing.length <= nameless) return []
-  const actions = [runCommand(daemon.restart), look('Find out why the process ended', daemon.log('-n 50'))]
+  const actions = [runCommand(daemon.restart), inspect('Find out why the process ended', daemon.log('-n 50'))]
   const reportOne = (text: Phrase, values: Values) =>
     report('child-missing', ...allowForChange(view, text, { values, actions }))
   if (nameless > 0) {
@@ -170,7 +170,7 @@ function judgeRestarted({ facts, options, log }: DirectorView, { parent, childre
     return report('child-respawning', text, {
       values: { process: child.role ?? 'child', seconds: Math.round(age), logged: died?.logged?.join(', ') },
       actions: died?.hint ?? [
-        look('Find out why it ended', [daemon.log('-n 50'), 'coredumpctl list keepalived']),
+        inspect('Find out why it ended', [daemon.log('-n 50'), 'coredumpctl list keepalived']),
       ],
       details: [`its process id is ${child.pid}`, running],
     })

@@ -1,7 +1,7 @@
 import { type Metric, state } from '@lvs/plugin'
 import { count, plural } from '@lvs/plugin/text'
 import { keepModules } from '#advice/lasting.ts'
-import { daemon, fix, look, runCommand } from '#core/action.ts'
+import { daemon, fix, inspect, runCommand } from '#core/action.ts'
 import type { Finding } from '#findings.ts'
 import { valueIfOk } from '#probe/outcome.ts'
 import { reportLeftToScript } from '#shared/standby-script.ts'
@@ -64,7 +64,7 @@ function judgeWithoutKeepalived(view: DirectorView, configured: number): Finding
   const actions = [fix(`Load ${view.expected?.rulesFile} with ipvsadm-restore`)]
   if (configured === 0)
     return reportDaemon('nothing-configured', 'the IPVS table is empty, and the boot loads no rules file', {
-      actions: [look('Check the program that fills the table, such as ldirectord')],
+      actions: [inspect('Check the program that fills the table, such as ldirectord')],
     })
   const script = findAwaitedScript(view)
   if (script !== undefined) return reportLeftToScript('the IPVS table is empty', script)

@@ -1,6 +1,6 @@
 import { state } from '@lvs/plugin'
 import { formatCount, formatSize } from '@lvs/plugin/text'
-import { daemon, fix, look, orElse } from '#core/action.ts'
+import { daemon, fix, inspect, orElse } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'
 import { limits } from '#core/limits.ts'
 import type { Finding } from '#findings.ts'
@@ -50,7 +50,7 @@ export function judgeReach(view: DirectorView, log: LogFacts): Finding[] {
     const text = `too many lines in ${log.from}: ${onlySince(keepalived)}, expected ${describeAge(seconds)}. ${describeLimit(log)}`
     const action = log.isFile
       ? fix('Let syslog write the lines of keepalived to /var/log/keepalived.log')
-      : look('Find out what fills it', daemon.log('-n 100'))
+      : inspect('Find out what fills it', daemon.log('-n 100'))
     const values = { log: log.from, seconds: Math.round((now - keepalived) / 1000) }
     const actions = [action, orElse(fix('Use a shorter --since'))]
     found.push(report('log-unreadable', text, { values, actions }))

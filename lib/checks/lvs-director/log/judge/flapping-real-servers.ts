@@ -1,7 +1,7 @@
 import { count, formatPhrase, type Phrase, plural, quoteWord, say } from '@lvs/plugin/text'
 import { setSysctls } from '#advice/lasting.ts'
 import { describeCause, joinClauses } from '#advice/role-changes.ts'
-import { daemon, elsewhere, fix, look } from '#core/action.ts'
+import { daemon, elsewhere, fix, inspect } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
 import { describeAge } from '#core/days.ts'
 import { type About, joinAbout } from '#core/finding.ts'
@@ -39,10 +39,10 @@ export function judgeFlappingServers(view: DirectorView): Finding[] {
       about: aboutServers(often),
       values: { removals: first.removals, check: first.causes?.[0]?.name, why: first.causes?.[0]?.detail },
       actions: [
-        elsewhere(look(`Look for a service that restarts on ${address}`, 'journalctl -n 50')),
+        elsewhere(inspect(`Look for a service that restarts on ${address}`, 'journalctl -n 50')),
         first.causes?.every(({ detail }) => detail === undefined)
           ? fix('To log why the health check fails, set checker_log_all_failures in global_defs')
-          : look('Then look at its health checks here', daemon.log('-n 20', address)),
+          : inspect('Then look at its health checks here', daemon.log('-n 20', address)),
       ],
       details: often
         .slice(0, shownServers)
@@ -78,7 +78,7 @@ function reportHanging(server: FlappingServer): Finding {
     about: aboutServers([server]),
     values: { removals: server.removals },
     actions: [
-      look('Find out why it fails', daemon.log('-n 20', 'Removing')),
+      inspect('Find out why it fails', daemon.log('-n 20', 'Removing')),
       setSysctls([['net.ipv4.vs.expire_nodest_conn', 1]], 'To disconnect its clients at once'),
     ],
   })

@@ -1,6 +1,6 @@
 import { judgeMetric, type Metric, state, worst } from '@lvs/plugin'
 import { count, formatPhrase, say } from '@lvs/plugin/text'
-import { daemon, fix, look } from '#core/action.ts'
+import { daemon, fix, inspect } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'
 import { joinAbout, joinAlike, type ProblemFacts } from '#core/finding.ts'
 import { sumOf } from '#core/lists.ts'
@@ -174,7 +174,9 @@ function judgeAdvice(view: DirectorView, log: LogFacts): Finding[] {
 }
 
 function judgeRepeated(view: DirectorView, log: LogFacts): Finding[] {
-  const actions = log.isFile ? [fix(`Read it in ${log.from}`)] : [look('Read the log', daemon.log('-n 100'))]
+  const actions = log.isFile
+    ? [fix(`Read it in ${log.from}`)]
+    : [inspect('Read the log', daemon.log('-n 100'))]
   return (log.repeated ?? []).map(({ text, count: times, time }) => {
     const when = describeTimes({ count: times, time }, view.facts.now, describeWindow(view, log))
     const sentence = `keepalived repeats a message that the check does not know: ${text} (${when})`

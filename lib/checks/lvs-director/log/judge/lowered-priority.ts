@@ -1,6 +1,6 @@
 import { count, quoteWord } from '@lvs/plugin/text'
 import { adviseOnCause } from '#advice/role-changes.ts'
-import { type Action, daemon, fix, look } from '#core/action.ts'
+import { type Action, daemon, fix, inspect } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'
 import { joinAbout, joinAlike } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'
@@ -67,7 +67,7 @@ function describeFailure({ kind, name }: Tracker, file?: TrackedFile): [text: st
   if (kind === 'file' && file !== undefined) {
     const path = quoteWord(file.path)
     const actions = [
-      look('Find out who wrote it, and why', daemon.inFiles(`ls -l ${path}`)),
+      inspect('Find out who wrote it, and why', daemon.inFiles(`ls -l ${path}`)),
       fix('If that is over, write 0 into the file'),
     ]
     return [`the tracked file ${name} (${file.path}) contains ${file.value}`, actions]

@@ -1,6 +1,6 @@
 import { type Deadline, remaining } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
-import { look } from '#core/action.ts'
+import { inspect } from '#core/action.ts'
 import { addressesOf, familyOf } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { sumOf } from '#core/lists.ts'
@@ -137,7 +137,7 @@ async function readCounters(
   if (pid !== undefined) return failure('missing', 'their counters are in another network namespace')
   if (isPrivileged) return askCounters([], probes, deadline)
   return failure('denied', 'only root may read the counters that show answers', [
-    look('Run as root', 'check_lvs_director'),
+    inspect('Run as root', 'check_lvs_director'),
   ])
 }
 

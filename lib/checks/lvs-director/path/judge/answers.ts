@@ -1,6 +1,6 @@
 import { count, joinWords, quoteWord, say } from '@lvs/plugin/text'
 import { showSnat } from '#advice/kernel.ts'
-import { type Action, elsewhere, fix, look, orElse } from '#core/action.ts'
+import { type Action, elsewhere, fix, inspect, orElse } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
 import { parseEndpoint } from '#core/endpoint.ts'
 import { type About, joinAbout } from '#core/finding.ts'
@@ -135,11 +135,11 @@ function reportServers(lost: readonly Connections[]): Finding | undefined {
   const text = say`clients of ${names} get no answer${isTunnel ? ' through the tunnel' : ''} from ${nameRealServers(realServers)}, but other real servers answer (${count(number, 'connection')})`
   const dropped = isTunnel ? 'packets of the tunnel (IP-in-IP)' : 'its answers from the VIP'
   const runCheck: Action = elsewhere(
-    look(`Run on ${realServers[0]}`, realServerCommand(virtuals, lost[0]?.server)),
+    inspect(`Run on ${realServers[0]}`, realServerCommand(virtuals, lost[0]?.server)),
   )
   const ofServer: Action[] = virtuals.every(({ usesNat }) => usesNat)
     ? [checkGateway(realServers[0], virtuals[0]?.waiting), runCheck]
-    : [runCheck, elsewhere(look(`If it finds nothing, check whether the switch drops ${dropped}`))]
+    : [runCheck, elsewhere(inspect(`If it finds nothing, check whether the switch drops ${dropped}`))]
   // The cut connections of a real server on this host look like good ones, so the others seem to be the cause.
   const actions = virtuals.some(({ cut }) => cut >= enough) ? findStateRule : ofServer
   const details = lost.map(
@@ -151,10 +151,10 @@ function reportServers(lost: readonly Connections[]): Finding | undefined {
 }
 
 /** The packet filter is the most frequent cause, but only root may read it. */
-const findRule = look('Run as root', 'check_lvs_director --firewall')
+const findRule = inspect('Run as root', 'check_lvs_director --firewall')
 const findStateRule = [
   findRule,
-  orElse(look('Look for rules with NEW or INVALID', 'iptables-save; nft list ruleset')),
+  orElse(inspect('Look for rules with NEW or INVALID', 'iptables-save; nft list ruleset')),
 ]
 
 function nameVirtuals(silent: readonly VirtualAnswers[]): string {
@@ -174,7 +174,7 @@ function describeSilence(silent: readonly VirtualAnswers[]): string {
 
 function checkGateway(server: string | undefined, client: string | undefined): Action {
   const showRoute: string = client === undefined ? 'ip route' : `ip route get ${client}`
-  return elsewhere(look(`Check on ${server} that its gateway is the director`, showRoute))
+  return elsewhere(inspect(`Check on ${server} that its gateway is the director`, showRoute))
 }
 
 /** Health checks need no route back, because they come from an address of the director. */
@@ -196,7 +196,7 @@ function reportOneWay(silent: readonly VirtualAnswers[]): Finding | undefined {
     details: [`${count(number, 'connection')} stay half-open${counted}`],
     actions: [
       checkGateway(servers[0], first.waiting),
-      elsewhere(look('If the director should use SNAT or MASQUERADE, check it there', showSnat)),
+      elsewhere(inspect('If the director should use SNAT or MASQUERADE, check it there', showSnat)),
     ],
   })
 }
@@ -235,7 +235,7 @@ function reportVirtualServers(
     values: { connections: number },
     actions: [
       ...(isKnown ? [] : [findRule]),
-      elsewhere(look('Run on a real server', realServerCommand(silent))),
+      elsewhere(inspect('Run on a real server', realServerCommand(silent))),
     ],
   })
 }
@@ -256,5 +256,5 @@ function judgeReturnPath({ path }: LocalFacts): Finding | undefined {
       ? say`a route or routing rule of ${thisHost} drops ${answers}, or the route is missing`
       : say`${thisHost} routes ${answers} through ${via ?? 'a router'}, where nobody receives them`
   const follow = `ip rule; ip route get ${client} from ${server} iif ${quoteWord(link)}`
-  return report('nat-answers-lost', text, { values, actions: [look('Find the rule or route', follow)] })
+  return report('nat-answers-lost', text, { values, actions: [inspect('Find the rule or route', follow)] })
 }

@@ -1,6 +1,6 @@
 import { joinWords, quoteWord, say } from '@lvs/plugin/text'
 import { keepNetwork, setSysctls } from '#advice/lasting.ts'
-import { elsewhere, fix, joinCommands, look, runCommand } from '#core/action.ts'
+import { elsewhere, fix, inspect, joinCommands, runCommand } from '#core/action.ts'
 import { addressesOf, familyOf } from '#core/address.ts'
 import { thisDirector, thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
@@ -21,8 +21,8 @@ function judgeSilentLinks(view: DirectorView): Finding[] {
   return (view.facts.path?.silentLinks ?? []).map(link => {
     const text = `${link} has a carrier, but receives nothing from any host: its switch port may be blocked or in the wrong VLAN`
     const actions = [
-      look(`Check the cable and the switch port of ${quoteWord(link)}`),
-      look('Watch what arrives', `tcpdump -c 10 -eni ${quoteWord(link)}`),
+      inspect(`Check the cable and the switch port of ${quoteWord(link)}`),
+      inspect('Watch what arrives', `tcpdump -c 10 -eni ${quoteWord(link)}`),
     ]
     return report('link-silent', text, { about: { interfaces: [link] }, actions })
   })

@@ -1,5 +1,5 @@
 import { joinWords } from '@lvs/plugin/text'
-import { daemon, look, runAfter } from '#core/action.ts'
+import { daemon, inspect, runAfter } from '#core/action.ts'
 import { aboutAll } from '#core/finding.ts'
 import { shortenKey } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
@@ -41,7 +41,7 @@ export function judgeFullServices(view: DirectorView): Finding[] {
         clients: ifServing(view, 'some fail'),
         values: { virtualServers: same.length },
         actions: [
-          look('See the limits', 'ipvsadm -Ln --thresholds'),
+          inspect('See the limits', 'ipvsadm -Ln --thresholds'),
           runAfter('Raise uthreshold in keepalived.conf. If somebody set them with ipvsadm,', daemon.restart),
         ],
       },

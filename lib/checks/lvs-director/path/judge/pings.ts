@@ -1,7 +1,7 @@
 import { quoteWord, say } from '@lvs/plugin/text'
 import { mtuReset } from '#advice/kernel.ts'
 import { keepNetwork } from '#advice/lasting.ts'
-import { elsewhere, look, runCommand } from '#core/action.ts'
+import { elsewhere, inspect, runCommand } from '#core/action.ts'
 import { addressesOf, familyOf } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { sumOf } from '#core/lists.ts'
@@ -40,7 +40,7 @@ function judgeLosses(view: DirectorView): Finding | undefined {
       ? say`${thisHost} loses packets to all real servers`
       : say`packets to ${listHosts(addressesOf(lossy))} get lost`
   const owner = realServers?.[0] ?? 'this host'
-  const check = look(`Check the cable and the switch port of ${owner}`, 'ip -s -s link')
+  const check = inspect(`Check the cable and the switch port of ${owner}`, 'ip -s -s link')
   return report('packets-lost', say`${subject} (${lost} of ${sent} pings)`, {
     about: { realServers },
     clients: ifServing(view, 'slow'),
@@ -67,11 +67,11 @@ function judgeLargePackets(view: DirectorView): Finding[] {
         actions: [keepNetwork(runCommand(mtuReset(link)))],
       })
     }
-    const test = look('Then test it', `ping -c 3 -s ${familyOf(address) === 6 ? 1452 : 1472} ${address}`)
+    const test = inspect('Then test it', `ping -c 3 -s ${familyOf(address) === 6 ? 1452 : 1472} ${address}`)
     const ofServers = {
       about: { realServers: addressesOf(lost), interfaces: [link] },
       actions: [
-        elsewhere(look(`Check the MTU of ${address} and its switch port, and its packet filter`)),
+        elsewhere(inspect(`Check the MTU of ${address} and its switch port, and its packet filter`)),
         test,
       ],
     }
@@ -85,7 +85,7 @@ function judgeLargePackets(view: DirectorView): Finding[] {
     const isPolicy = lost.every(({ losesMedium }) => losesMedium)
     const reason = isPolicy ? 'a filter probably drops large pings' : 'an MTU is probably too small'
     const text = say`pings of 1500 bytes to ${names} get lost, but small ones arrive: ${reason}`
-    const actions = [look(`Check the MTU of the switch port of ${quoteWord(link)}`), test]
+    const actions = [inspect(`Check the MTU of the switch port of ${quoteWord(link)}`), test]
     return report('large-packets-lost', text, {
       ...facts,
       ...(lost.length > 1 ? { actions } : ofServers),
@@ -111,8 +111,8 @@ function judgeDelays(view: DirectorView): Finding | undefined {
     clients: ifServing(view, 'slow'),
     values: { milliseconds: first.delayMs },
     actions: [
-      elsewhere(look(`Run on ${first.address}`, 'lvs-checks status')),
-      elsewhere(look('If it finds no cause, check the speed and the load of the switch ports')),
+      elsewhere(inspect(`Run on ${first.address}`, 'lvs-checks status')),
+      elsewhere(inspect('If it finds no cause, check the speed and the load of the switch ports')),
     ],
   })
 }

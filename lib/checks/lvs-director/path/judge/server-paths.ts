@@ -1,7 +1,7 @@
 import { clean, type Phrase, quoteWord, say } from '@lvs/plugin/text'
 import { linkRaising, neighbourRemoval } from '#advice/kernel.ts'
 import { keepNetwork } from '#advice/lasting.ts'
-import { type Action, fix, look, runCommand } from '#core/action.ts'
+import { type Action, fix, inspect, runCommand } from '#core/action.ts'
 import { addressesOf, vipsOf } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { hostAt, placeholder, thisHost } from '#core/phrase.ts'
@@ -79,7 +79,7 @@ function findOwnAddress({ address, isHere }: ServerPathFacts): PathFault | undef
   return {
     text: subject => say`${thisHost} has the address of ${subject} itself, so packets never leave it`,
     values: { cause: 'own address', address },
-    actions: [look('Find the interface, and remove the address there', `ip address show to ${address}`)],
+    actions: [inspect('Find the interface, and remove the address there', `ip address show to ${address}`)],
   }
 }
 
@@ -90,7 +90,7 @@ function findDownInterface({ network }: ServerPathFacts): PathFault | undefined 
     values: { cause: 'interface down', interface: network.interface },
     actions: [
       keepNetwork(runCommand(linkRaising(network.interface))),
-      look('Then check its cable', `ip link show ${quoteWord(network.interface)}`),
+      inspect('Then check its cable', `ip link show ${quoteWord(network.interface)}`),
     ],
   }
 }
@@ -99,7 +99,7 @@ function findDrop({ route, entry }: ServerPathFacts): PathFault | undefined {
   if (route.ok ? !dropsPackets(route.value) : route.kind !== 'unreachable') return undefined
   const type = route.ok ? route.value.type : parseRouteError(route.text)
   if (type === undefined) {
-    const actions = [look('Compare the routes with those of the other director', 'ip route; ip -6 route')]
+    const actions = [inspect('Compare the routes with those of the other director', 'ip route; ip -6 route')]
     return {
       text: subject => say`${thisHost} has no route to ${subject}`,
       values: { cause: 'no route' },
@@ -108,7 +108,7 @@ function findDrop({ route, entry }: ServerPathFacts): PathFault | undefined {
   }
   const action =
     entry === undefined
-      ? look('Find it in the other routing tables', `ip rule; ip route show table all type ${type}`)
+      ? inspect('Find it in the other routing tables', `ip rule; ip route show table all type ${type}`)
       : keepNetwork(runCommand(`ip route del ${type} ${entry}`))
   return {
     text: subject => say`a route of type ${type} drops all packets to ${subject}`,
@@ -129,7 +129,7 @@ function findDetour({ address, route, entry, network, neighbour }: ServerPathFac
     values: { cause: 'wrong interface', interface: device, ...(entry ? { route: entry } : { address }) },
     actions: [
       entry === undefined
-        ? look('Find the rule that leads there', `ip rule; ip route get ${address}`)
+        ? inspect('Find the rule that leads there', `ip rule; ip route get ${address}`)
         : keepNetwork(runCommand(`ip route del ${entry} dev ${quoteWord(device)}`)),
     ],
   }
@@ -144,7 +144,7 @@ function findSource({ route }: ServerPathFacts, vips: ReadonlySet<string>): Path
       say`health checks of ${subject} leave with the VIP ${source} as their source, and real servers drop them`,
     values: { cause: 'VIP as source', source },
     actions: [
-      look(
+      inspect(
         'Find the route with this source, and give it the own address of this host',
         'ip route show table all',
       ),
@@ -193,7 +193,7 @@ export function judgeOffLink(view: DirectorView): Finding[] {
     clients: first.seen ? ifServing(view, 'some fail') : 'nothing yet',
     values: { gateway: first.gateway, isRouter: first.seen },
     actions: [
-      look('Check the route', `ip route get ${first.address}`),
+      inspect('Check the route', `ip route get ${first.address}`),
       fix('Move the real server to a network of both directors, or use lb_kind TUN for it'),
     ],
   } as const

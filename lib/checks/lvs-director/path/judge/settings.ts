@@ -1,7 +1,7 @@
 import { count, joinWords, quoteWord, say } from '@lvs/plugin/text'
 import { cuttingRoute, looseRpFilter } from '#advice/kernel.ts'
 import { commandToSet, type Setting, setSysctls } from '#advice/lasting.ts'
-import { fix, look, runCommand, untilReboot } from '#core/action.ts'
+import { fix, inspect, runCommand, untilReboot } from '#core/action.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import { setTimeouts } from '#shared/ipvs-commands.ts'
@@ -62,7 +62,9 @@ function judgeDrops(view: DirectorView): Finding[] {
     return report('ipvs-drops', text, {
       clients: ifServing(view, 'some fail'),
       values: { setting, value, dropRate: name === 'drop_packet' && value === 3 ? dropRate : undefined },
-      actions: [value === 2 ? look('Find out what uses the memory', 'free -m') : setSysctls([[setting, 0]])],
+      actions: [
+        value === 2 ? inspect('Find out what uses the memory', 'free -m') : setSysctls([[setting, 0]]),
+      ],
     })
   }
   return [

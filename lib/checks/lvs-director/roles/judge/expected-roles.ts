@@ -1,6 +1,6 @@
 import { state } from '@lvs/plugin'
 import { joinWords, withVerb } from '@lvs/plugin/text'
-import { daemon, elsewhere, look } from '#core/action.ts'
+import { daemon, elsewhere, inspect } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import type { Finding } from '#findings.ts'
@@ -55,12 +55,16 @@ function reportRole(
   const [vip] = about.vips ?? []
   const actions =
     expected === 'MASTER'
-      ? [look('Find out why it lost the election', daemon.log('-n 50'))]
+      ? [inspect('Find out why it lost the election', daemon.log('-n 50'))]
       : [
-          elsewhere(look('Check the other director', daemon.status)),
+          elsewhere(inspect('Check the other director', daemon.status)),
           ...(vip === undefined
             ? []
-            : [elsewhere(look('If it is MASTER too, run on a third host', `check_vip_conflict -H ${vip}`))]),
+            : [
+                elsewhere(
+                  inspect('If it is MASTER too, run on a third host', `check_vip_conflict -H ${vip}`),
+                ),
+              ]),
         ]
   const text = `${withVerb(names)} ${actual}, expected ${expected}`
   return report('role-unexpected', text, { about, values: { role: actual, expected }, actions })

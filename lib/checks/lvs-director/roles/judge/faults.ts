@@ -1,7 +1,7 @@
 import { joinWords, type Phrase, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import { checkCable, linkRaising, restoreRoutes } from '#advice/kernel.ts'
 import { keepNetwork } from '#advice/lasting.ts'
-import { type Action, daemon, joinCommands, look, runCommand } from '#core/action.ts'
+import { type Action, daemon, inspect, joinCommands, runCommand } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'
 import type { Observed } from '#core/observed.ts'
 import { placeholder } from '#core/phrase.ts'
@@ -62,7 +62,7 @@ function reportFault(cause: Trouble | undefined, users: readonly InstanceView[])
   const pronoun = plural(users.length, 'it', 'they')
   const why =
     cause === undefined ? `, according to the log, so ${pronoun} cannot become MASTER` : say`: ${cause.text}`
-  const actions = cause?.hint ?? [look('Find the interface or script that failed', daemon.log('-n 100'))]
+  const actions = cause?.hint ?? [inspect('Find the interface or script that failed', daemon.log('-n 100'))]
   const details = users.flatMap(({ expected, lastRole }) =>
     lastRole === undefined ? [] : [describeLastRole(expected.name, lastRole)],
   )
@@ -126,7 +126,7 @@ function judgeInterfaces(view: DirectorView): Finding[] {
     const facts = { about, values: { link, isFault }, observed }
     if (link === 'missing') {
       const text = `${subject} does not exist`
-      const actions = [look('List the interfaces', 'ip -br link')]
+      const actions = [inspect('List the interfaces', 'ip -br link')]
       return report('interface-down', ...allowForChange(view, text, { ...facts, actions }))
     }
     const [problem, actions] =

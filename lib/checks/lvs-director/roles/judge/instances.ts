@@ -1,6 +1,6 @@
 import { countMetric, type Metric, state } from '@lvs/plugin'
 import { count, joinWords, say, withVerb } from '@lvs/plugin/text'
-import { daemon, elsewhere, fix, look } from '#core/action.ts'
+import { daemon, elsewhere, fix, inspect } from '#core/action.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import {
@@ -57,7 +57,7 @@ function judgeGroups(view: DirectorView): Finding[] {
     const text = `sync group ${name} is split: ${withVerb(having('MASTER'))} MASTER here, but ${withVerb(having('BACKUP'))} BACKUP`
     const actions = [
       elsewhere(fix('On the director that should be BACKUP, run', daemon.restart)),
-      look('Find the cause', daemon.log('-n 100')),
+      inspect('Find the cause', daemon.log('-n 100')),
     ]
     const values = { group: name, masters: joinWords(having('MASTER')) }
     const facts = { about: aboutInstances(instances), values, actions }

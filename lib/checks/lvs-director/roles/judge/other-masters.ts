@@ -1,5 +1,5 @@
 import { joinWords, type Phrase, plural, quoteWord, say } from '@lvs/plugin/text'
-import { elsewhere, fix, look, rollOut } from '#core/action.ts'
+import { elsewhere, fix, inspect, rollOut } from '#core/action.ts'
 import { addressesOf, vipsOf } from '#core/address.ts'
 import { describeAge } from '#core/days.ts'
 import { hostAt } from '#core/phrase.ts'
@@ -41,7 +41,7 @@ export function judgeOtherMasters(view: DirectorView): Finding[] {
         fix(`If ${sender ?? 'it'} is not the other director, use a free virtual_router_id on both directors`),
       ),
       rollOut,
-      look('Show those in use', `timeout 10 tcpdump -nni ${quoteWord(device)} vrrp`),
+      inspect('Show those in use', `timeout 10 tcpdump -nni ${quoteWord(device)} vrrp`),
     ]
     return [report('vrid-taken', text, { about, values: { sender, routerId }, actions })]
   })

@@ -2,7 +2,7 @@ import { state } from '@lvs/plugin'
 import { formatPhrase, joinWords, say, withVerb } from '@lvs/plugin/text'
 import { describeLeaderHint } from '#advice/database.ts'
 import { commandToStart } from '#advice/lasting.ts'
-import { fix, type Hint, look, runCommand } from '#core/action.ts'
+import { fix, type Hint, inspect, runCommand } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
 import { describeAge } from '#core/days.ts'
 import { groupAlike } from '#core/group-alike.ts'
@@ -68,7 +68,7 @@ function adviseStart({ program, hasUnit, unstarted }: StoppedProgram): Hint {
   if (!hasUnit) return [fix(`Start ${program}, or correct its name in the vrrp_script`)]
   return [
     runCommand(commandToStart(program, unstarted)),
-    look('Find out why it ended', `journalctl -u ${program} -n 50`),
+    inspect('Find out why it ended', `journalctl -u ${program} -n 50`),
   ]
 }
 

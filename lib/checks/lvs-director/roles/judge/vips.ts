@@ -1,7 +1,7 @@
 import { state } from '@lvs/plugin'
 import { joinWords, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import { keepVips } from '#advice/lasting.ts'
-import { type Action, daemon, elsewhere, fix, look, orElse, runCommand } from '#core/action.ts'
+import { type Action, daemon, elsewhere, fix, inspect, orElse, runCommand } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
@@ -18,7 +18,10 @@ import type { MissingVip, OwnVips } from '../facts.ts'
 import { report } from '../rules.ts'
 import { holdingsOf } from '../vip-locations.ts'
 
-const findRemover = look('Find out what removed it', 'journalctl -u systemd-networkd -u NetworkManager -n 50')
+const findRemover = inspect(
+  'Find out what removed it',
+  'journalctl -u systemd-networkd -u NetworkManager -n 50',
+)
 
 /** A killed keepalived leaves its VIPs on this host, and the other director takes them too. */
 export function judgeLeftVips({ instances }: DirectorView): Finding[] {
@@ -85,8 +88,8 @@ export function judgeDuplicates({ expected, locations }: InstanceView): Finding[
   const interfaces = [...new Set(refused.map(each => each.interface ?? device))]
   const about = { instances: [expected.name], vips: addressesOf(refused), interfaces }
   const actions = [
-    look('Find that host', `ndisc6 ${first.address} ${quoteWord(device)}`),
-    orElse(elsewhere(look('Run on the other director', `check_vip_conflict -H ${first.address}`))),
+    inspect('Find that host', `ndisc6 ${first.address} ${quoteWord(device)}`),
+    orElse(elsewhere(inspect('Run on the other director', `check_vip_conflict -H ${first.address}`))),
   ]
   return [report('vip-duplicate', text, { about, actions })]
 }
@@ -123,8 +126,8 @@ function adviseOnMissing({ missing, hasQuorumScript }: OwnVips): Action[] {
   // With the VIP, a director without real servers would attract clients again.
   if (hasQuorumScript)
     return [
-      look('Check the real servers, because quorum_down may remove a VIP', 'check_ipvs_drift'),
-      look('If they are up, check the script of quorum_up', 'check_keepalived_config'),
+      inspect('Check the real servers, because quorum_down may remove a VIP', 'check_ipvs_drift'),
+      inspect('If they are up, check the script of quorum_up', 'check_keepalived_config'),
     ]
   if (missing.every(({ link }) => link === undefined)) return [keepVips(runCommand(onLoopback))]
   return [

@@ -1,7 +1,7 @@
 import { count, formatPhrase, type Phrase, quoteWord, say } from '@lvs/plugin/text'
 import { cuttingRoute, ipFor, looseRpFilter, neighbourRemoval } from '#advice/kernel.ts'
 import { keepNetwork, setSysctls } from '#advice/lasting.ts'
-import { type Action, cutting, elsewhere, fix, look, runCommand } from '#core/action.ts'
+import { type Action, cutting, elsewhere, fix, inspect, runCommand } from '#core/action.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { thisHost } from '#core/phrase.ts'
 import { networkFolders } from '#core/systems.ts'
@@ -22,7 +22,7 @@ interface ClientLoss {
 }
 
 /** Without its default route, the kernel does not know the gateway. */
-export const findGateway: Action = look(
+export const findGateway: Action = inspect(
   'Find the gateway in the network settings, then add the default route again',
   `grep -rsiw -e gateway -e via ${Object.values(networkFolders).join(' ')} /etc/systemd/network /etc/NetworkManager /etc/sysconfig`,
 )
@@ -52,7 +52,7 @@ export function judgeHalfOpen(paths: readonly ClientPath[] = []): Finding[] {
   const text = say`answers from ${path.served} leave ${thisHost}, but no client confirms them: a filter elsewhere, such as anti-spoofing, drops packets`
   const actions = [
     elsewhere(
-      look('If other real servers report this too, run on the director', 'check_lvs_director --firewall'),
+      inspect('If other real servers report this too, run on the director', 'check_lvs_director --firewall'),
     ),
     fix(`Otherwise allow the source ${path.served} on the switch port or in the hypervisor`),
   ]
@@ -127,7 +127,7 @@ function judgeAnswer(path: ClientPath): ClientLoss | undefined {
   const { answer, client, served, link, nextHop, isDead, special } = path
   const [rule, who] = ['no-route-back', nameClients(path)] as const
   const ip = ipFor(client)
-  const find = look(
+  const find = inspect(
     'Find out which rule or route leads there',
     `${ip} rule; ${ip} route get ${client} from ${served}`,
   )

@@ -1,7 +1,7 @@
 import { count, joinWords, type Phrase, quoteWord, say } from '@lvs/plugin/text'
 import { largerConntrack, listConntrack, looseRpFilter, mtuReset } from '#advice/kernel.ts'
 import { keepNetwork, raiseFileLimit, setSysctls } from '#advice/lasting.ts'
-import { type Action, fix, look, runCommand, untilReboot } from '#core/action.ts'
+import { type Action, fix, inspect, runCommand, untilReboot } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
@@ -124,8 +124,8 @@ function judgeLost({ neighbour, link, connections }: LostAnswers): Finding {
   return report('no-route-back', text, {
     values: { gateway: neighbour, interface: link, dropped: connections },
     actions: [
-      look('If this is a gateway, find the route that leads there', 'ip rule; ip route show table all'),
-      look('If it is a client, check whether the switch separates the two ports'),
+      inspect('If this is a gateway, find the route that leads there', 'ip rule; ip route show table all'),
+      inspect('If it is a client, check whether the switch separates the two ports'),
     ],
   })
 }

@@ -11,7 +11,7 @@ import {
   summarizeServer,
   type Tree,
 } from '#balancers/tree.ts'
-import { type Action, elsewhere, fix, look, orElse } from '#core/action.ts'
+import { type Action, elsewhere, fix, inspect, orElse } from '#core/action.ts'
 import type { About } from '#core/finding.ts'
 import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
 import { thisHost } from '#core/phrase.ts'
@@ -171,7 +171,7 @@ function describeServers(servers: readonly Server[]): string {
 }
 
 const checkQuestion: Action = elsewhere(
-  look(
+  inspect(
     'Without a leader, read the log of Patroni, Sentinel or the like. With one, test the health check by hand',
   ),
 )

@@ -13,7 +13,7 @@ import {
   type Server,
   type Tree,
 } from '#balancers/tree.ts'
-import { elsewhere, fix, look, orElse } from '#core/action.ts'
+import { elsewhere, fix, inspect, orElse } from '#core/action.ts'
 import type { About } from '#core/finding.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { thisHost } from '#core/phrase.ts'
@@ -76,7 +76,7 @@ function judgeDown(pools: readonly Pool[], balancer: Balancer, circumstances: Ci
       ? `. ${still} clients`
       : describeRest(new Set(names.flatMap(name => byName.get(name) ?? []).map(({ pool }) => pool)))
     const sharesHost: boolean = names.length > 1 && servers.every(({ host }) => host === first.host)
-    const seeSteps = look(
+    const seeSteps = inspect(
       'If that is planned, see the steps',
       `lvs-checks what-if --stop ${quoteWord((sharesHost && first.host) || first.name)}`,
     )

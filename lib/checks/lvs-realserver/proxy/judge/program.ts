@@ -2,7 +2,7 @@ import { count, formatCount, joinWords, plural, quoteWord, say, withVerb } from 
 import { findBalancer } from '#balancers/balancers.ts'
 import type { ProgramFacts } from '#balancers/program.ts'
 import { listServing, type Server } from '#balancers/tree.ts'
-import { type Action, elsewhere, fix, look, orElse } from '#core/action.ts'
+import { type Action, elsewhere, fix, inspect, orElse } from '#core/action.ts'
 import type { About } from '#core/finding.ts'
 import { sumOf } from '#core/lists.ts'
 import { thisHost } from '#core/phrase.ts'
@@ -33,7 +33,7 @@ function judgeRivals({ name, rivals = [] }: ProgramFacts): Finding[] {
       about,
       values: { role: 'proxy' },
       actions: [
-        look('See when and how each was started', `ps -o pid,lstart,unit,args -p ${pids.join()}`),
+        inspect('See when and how each was started', `ps -o pid,lstart,unit,args -p ${pids.join()}`),
         fix('End the one that should not run, usually the older one. This cuts off its clients'),
       ],
     })
@@ -44,7 +44,7 @@ const raiseMaxconn: Action = orElse(fix('Raise their maxconn, or add a back end'
 
 function showConnections([service]: readonly string[]): Action {
   const port: string = service?.split(':').at(-1) ?? ''
-  return look('See who has the connections', `ss -Htn state established sport = :${port}`)
+  return inspect('See who has the connections', `ss -Htn state established sport = :${port}`)
 }
 
 function judgeLimits({ name, pools, full = [] }: ProgramFacts, held: ReadonlySet<string>): Finding[] {
@@ -60,7 +60,7 @@ function judgeLimits({ name, pools, full = [] }: ProgramFacts, held: ReadonlySet
     const limit: number = sumOf(serving, each => each.limit ?? 0)
     const reason: string = `${withVerb(listNames(serving), 'has', 'have', 3)} reached the limit of ${count(limit, 'connection')} (maxconn)`
     const text = say`${count(queued, 'request')} ${plural(queued, 'waits', 'wait')} in the queue of ${name} on ${thisHost}: ${reason}`
-    const actions = [elsewhere(look(`Find out why the back ends of ${pool} are slow`)), raiseMaxconn]
+    const actions = [elsewhere(inspect(`Find out why the back ends of ${pool} are slow`)), raiseMaxconn]
     return report('proxy-full', text, {
       ...describe(describeAbout([{ services }]), { pool, queued, limit }),
       actions,
@@ -95,7 +95,7 @@ function judgeHeadroom({ name, reload, pools, full = [], nearlyFull = [] }: Prog
     const place: string = scope === 'process' ? 'in the section global' : `of the frontend ${part}`
     const actions =
       scope === 'pool'
-        ? [elsewhere(look(`Find out whether the back ends of ${part} are slow`)), raiseMaxconn]
+        ? [elsewhere(inspect(`Find out whether the back ends of ${part} are slow`)), raiseMaxconn]
         : [
             showConnections(services),
             fix(`If they are real clients, raise maxconn ${place}, and reload`, reload),
@@ -132,6 +132,6 @@ function judgeChange({ name, unit, services, change }: ProgramFacts): Finding | 
     errorLog === undefined ? `journalctl -n 30 _TRANSPORT=stdout -u ${quoteWord(unit)}` : `tail ${errorLog}`
   return report('proxy-reload-failed', text, {
     ...facts,
-    actions: [look('Read why', log), correct],
+    actions: [inspect('Read why', log), correct],
   })
 }

@@ -1,7 +1,7 @@
 import { joinWords, plural, quoteWord } from '@lvs/plugin/text'
 import { type Contrast, describeDefect, locateDefect } from '#balancers/defect.ts'
 import { isUsable, type Pool, type Server, splitAddress } from '#balancers/tree.ts'
-import { type Action, elsewhere, fix, look } from '#core/action.ts'
+import { type Action, elsewhere, fix, inspect } from '#core/action.ts'
 import { addressesOf, isOfLoopback } from '#core/address.ts'
 import { describeAge } from '#core/days.ts'
 import { parseEndpoint } from '#core/endpoint.ts'
@@ -80,34 +80,34 @@ export function adviseOnDefect(
   const place = (action: Action): Action => (isHere ? action : elsewhere(action))
   const service: string = `the service ${port === undefined ? `for ${address}` : `for ${where}`}${isHere ? '' : ` on ${joinWords(hosts, 3)}`}`
   const failure = locateDefect(defect?.kind ?? 'check fails')
-  if (failure === 'name') return look('Look up its name', `getent hosts ${quoteWord(host)}`)
+  if (failure === 'name') return inspect('Look up its name', `getent hosts ${quoteWord(host)}`)
   if (failure === 'port')
     return place(fix(`Start ${service}. If it runs, look for a firewall that rejects the port`))
   if (isBlocked(defect?.detail ?? ''))
     return place(unblock(isHere ? 'the database server' : joinWords(hosts, 3)))
   // The kernel of the director gives these errors before it sends a packet.
   if (/permission denied|not permitted/.test(defect?.detail ?? '') && failure === 'way')
-    return look(
+    return inspect(
       'The director itself forbids the connection. Check SELinux or AppArmor, its packet filter, and its routing policy',
       'ip rule',
     )
   if (defect?.kind === 'no role')
     return place(
-      look(`Check the replication of ${service}, and that it accepts the password of the health checks`),
+      inspect(`Check the replication of ${service}, and that it accepts the password of the health checks`),
     )
-  if (failure === 'program') return place(look(`Read the log of ${service}`))
+  if (failure === 'program') return place(inspect(`Read the log of ${service}`))
   const passes = (each: Server): boolean =>
     isUsable(each) && !each.isUnchecked && locate(each.address).host === host
   if (pools.some(({ servers }) => servers.some(passes)))
     return place(
-      look(
+      inspect(
         `Look for a firewall that blocks ${where} of ${host}. The host is running: it passes another health check`,
       ),
     )
-  return look(
+  return inspect(
     `Check whether ${host} runs, and whether a firewall blocks ${where}`,
     `ping -c 3 ${quoteWord(host)}`,
   )
 }
 
-export const askDatabase: Action = elsewhere(look('Ask the database which host is its leader'))
+export const askDatabase: Action = elsewhere(inspect('Ask the database which host is its leader'))

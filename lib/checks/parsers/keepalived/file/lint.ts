@@ -1,5 +1,5 @@
 import { count, quote, quoteWord } from '@lvs/plugin/text'
-import { fix, look, runCommand } from '#core/action.ts'
+import { fix, inspect, runCommand } from '#core/action.ts'
 import { decodeBytes } from '#core/bytes.ts'
 import type { Mark } from '#core/mark.ts'
 import type { Diagnostic } from '../diagnostic.ts'
@@ -265,7 +265,7 @@ function lintEncoding(file: SourceFile): Diagnostic | undefined {
     rule: 'not-text',
     text: `${quote(path)} is not text, but ${kind}`,
     mark: place,
-    hint: [look('Find out what it is', `file ${quoteWord(identity)}`)],
+    hint: [inspect('Find out what it is', `file ${quoteWord(identity)}`)],
   }
 }
 

@@ -1,5 +1,5 @@
 import { count, quote } from '@lvs/plugin/text'
-import { type Action, fix, look } from '#core/action.ts'
+import { type Action, fix, inspect } from '#core/action.ts'
 import type { Mark } from '#core/mark.ts'
 import { getOwn } from '#core/own-value.ts'
 import type { Diagnostic } from '../diagnostic.ts'
@@ -85,7 +85,7 @@ function describeOpenEnd(lines: readonly TextLine[], unclosed: number): Mistake 
     rule: 'missing-brace',
     text: `${count(unclosed, 'closing brace is', 'closing braces are')} missing: the configuration ends inside a block`,
     ...(last === undefined ? {} : { mark: markOf(last) }),
-    hint: [look('Find the block that has no end')],
+    hint: [inspect('Find the block that has no end')],
   }
   return { at: lines.length, diagnostic, related: [] }
 }
@@ -121,7 +121,7 @@ function describeReload(
 ): Action[] {
   if (!/^global_defs\b/.test(title) || swallowed === undefined || lost.length < 2) return []
   return [
-    look(
+    inspect(
       `A reload loses only ${titleOf(swallowed.text)}, but the next start of keepalived loses all of them`,
     ),
   ]

@@ -1,4 +1,4 @@
-import { look } from '#core/action.ts'
+import { inspect } from '#core/action.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import { type IncludeRequest, includeKey, type Sources } from '../sources.ts'
 import { changesOf, newestVersion } from '../version.ts'
@@ -215,6 +215,6 @@ function describeTooDeep(line: TextLine): Diagnostic {
     rule: 'too-much',
     text: `includes are nested more than ${depthLimit} deep: the files below were not read`,
     mark: markOf(line),
-    hint: [look('Find files that include each other')],
+    hint: [inspect('Find files that include each other')],
   }
 }

@@ -1,5 +1,5 @@
 import { formatCount } from '@lvs/plugin/text'
-import { look } from '#core/action.ts'
+import { inspect } from '#core/action.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { IncludeRequest, SourceFile, Sources } from '../sources.ts'
 import type { Changes } from '../version.ts'
@@ -99,7 +99,7 @@ export function spend(state: State, line: TextLine, cost: number): boolean {
     rule: 'too-much',
     text: `the configuration is too large, so the check stops here: its limit is about ${formatCount(configLimits.generated)} generated lines or ${formatCount(configLimits.realServers)} real servers`,
     mark: markOf(line),
-    hint: [look('Find long sequences, and sequences or includes inside each other')],
+    hint: [inspect('Find long sequences, and sequences or includes inside each other')],
   })
   return false
 }

@@ -1,5 +1,5 @@
 import { quote, quoteWord } from '@lvs/plugin/text'
-import { fix, look, runCommand } from '#core/action.ts'
+import { fix, inspect, runCommand } from '#core/action.ts'
 import { expandBraces } from '#core/brace-list.ts'
 import type { Mark } from '#core/mark.ts'
 import { baseName } from '../../host/processes.ts'
@@ -74,7 +74,7 @@ function describeMissingParts(
     rule: 'include-missing',
     text: `cannot include ${quote(name)}, no such file: ${effectOf(keyword, /[ba]/)}`,
     mark,
-    hint: [look('Find it', `ls -l ${quoteWord(name)}`)],
+    hint: [inspect('Find it', `ls -l ${quoteWord(name)}`)],
     values: { path: name },
   }))
 }
@@ -90,7 +90,7 @@ function describeMissing({ keyword, pattern, mark }: Include): Diagnostic {
         )
       : /\s/.test(pattern)
         ? fix('Write one include for each file: keepalived reads the whole line as one path')
-        : look('Find it', `ls -l ${pattern.replace(/[^*?]+/g, part => quoteWord(part))}`)
+        : inspect('Find it', `ls -l ${pattern.replace(/[^*?]+/g, part => quoteWord(part))}`)
   const facts = { mark, hint: [action], values: { path: pattern } }
   if (isPattern) {
     return { rule: 'include-no-match', text: `no file matches ${quote(pattern)}: ${effect}`, ...facts }
@@ -130,7 +130,7 @@ function describeSkipped({ keyword, mark }: Include, file: SourceFile): Diagnost
         ...facts,
         hint: /^\/proc\/\d+\/root\//.test(file.identity)
           ? [fix('Mount it into the container from the host, or run the check as root')]
-          : [look('See who may read it', `ls -l ${quoteWord(file.identity)}`)],
+          : [inspect('See who may read it', `ls -l ${quoteWord(file.identity)}`)],
       }
     default:
       return {

@@ -1,4 +1,4 @@
-import { look } from '#core/action.ts'
+import { inspect } from '#core/action.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import { looksLikeKeyword } from '../file/known-words.ts'
 import { adviseForeign } from '../keywords/foreign.ts'
@@ -21,6 +21,6 @@ export function describeLaterKeyword({ mark }: Word, version: string): Diagnosti
     rule: 'keyword-not-checked',
     text: `the check does not know this keyword, but keepalived ${version} may know it`,
     mark,
-    hint: [look('To ask keepalived, add --keepalived-test')],
+    hint: [inspect('To ask keepalived, add --keepalived-test')],
   }
 }

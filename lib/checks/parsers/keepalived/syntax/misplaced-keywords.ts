@@ -1,5 +1,5 @@
 import { nearest, quote } from '@lvs/plugin/text'
-import { type Action, fix, look } from '#core/action.ts'
+import { type Action, fix, inspect } from '#core/action.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import { guessKeyword } from '../file/known-words.ts'
 import type { KeywordBlocks } from '../keyword.ts'
@@ -131,7 +131,7 @@ function suggest(stranger: Stranger, places: KeywordBlocks): Action {
     // All keywords are English.
     return /[^\x00-\x7f]/.test(word.text)
       ? fix('If this is a comment, begin it with #')
-      : look('Look it up', 'man keepalived.conf')
+      : inspect('Look it up', 'man keepalived.conf')
   }
   return fix(`Did you mean ${far}? It belongs ${listPlaces(places.get(far) ?? [])}`)
 }

@@ -1,6 +1,6 @@
 import { type Deadline, remaining } from '@lvs/plugin'
 import { formatSize } from '@lvs/plugin/text'
-import { elsewhere, fix, look } from '#core/action.ts'
+import { elsewhere, fix, inspect } from '#core/action.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { maskSecrets } from '#parsers/keepalived/file/secrets.ts'
 import type { Page, Question } from '#parsers/keepalived/model.ts'
@@ -67,7 +67,7 @@ async function judgePage(
     const test =
       'Test the handshake. If it only works with -servername NAME, add virtualhost NAME and enable_sni'
     const hint = mayNeedName
-      ? [look(test, `openssl s_client -connect ${formatEndpoint(host, port)}`)]
+      ? [inspect(test, `openssl s_client -connect ${formatEndpoint(host, port)}`)]
       : undefined
     // The hints of the probe name options of check_vip_service.
     return failedWith({ ...reply, hint })

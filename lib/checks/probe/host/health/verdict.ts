@@ -1,4 +1,4 @@
-import { type Action, type Hint, look } from '#core/action.ts'
+import { type Action, type Hint, inspect } from '#core/action.ts'
 import type { Failure, FailureKind } from '../../outcome.ts'
 
 /**
@@ -60,10 +60,13 @@ export function wrongAnswer(text: string, expected?: string): FailedVerdict {
 
 /** Errors of this host, with a sentence about a real server. */
 const ownErrors: Readonly<Record<string, readonly [text: string, action: Action]>> = {
-  EINVAL: ['this host has a blackhole route to it', look('Show the route', 'ip route show type blackhole')],
+  EINVAL: [
+    'this host has a blackhole route to it',
+    inspect('Show the route', 'ip route show type blackhole'),
+  ],
   EADDRNOTAVAIL: [
     'this host has no free port for the connection',
-    look('Look for what uses them', 'ss -s; sysctl net.ipv4.ip_local_port_range'),
+    inspect('Look for what uses them', 'ss -s; sysctl net.ipv4.ip_local_port_range'),
   ],
 }
 

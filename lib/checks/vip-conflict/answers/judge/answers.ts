@@ -1,7 +1,7 @@
 import { clean, count, type Phrase, plural, say } from '@lvs/plugin/text'
 import { neighbourRemoval, quietArp } from '#advice/kernel.ts'
 import { setSysctls } from '#advice/lasting.ts'
-import { type Action, elsewhere, fix, look } from '#core/action.ts'
+import { type Action, elsewhere, fix, inspect } from '#core/action.ts'
 import { sumOf } from '#core/lists.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
@@ -38,7 +38,7 @@ function explainGap({ vip, round, names }: AskedVip): Finding {
     : `the output of ${vip.family === 4 ? 'arping' : 'ndisc6'} is cut or has an unknown format`
   const action = isEarly
     ? fix('Use --arping with the arping of iputils 20190324 or later, or run the check on another host')
-    : look('Run the check again. If the result is the same, use another version of this program')
+    : inspect('Run the check again. If the result is the same, use another version of this program')
   return report('cannot-ask', `a second holder of ${names} cannot be ruled out: ${reason}`, {
     values: { failure: 'malformed' },
     actions: [action],
@@ -63,17 +63,20 @@ function explainSilence({ vip, place, names }: AskedVip): Finding {
   const text = `no host answers for ${names} on ${place.interface} after ${count(sent, 'request')}, expected one director`
   return report('vip-unanswered', text, {
     values: { interface: place.interface, requests: sent },
-    actions: [elsewhere(look('Run on both directors', 'systemctl status keepalived; check_lvs_director'))],
+    actions: [elsewhere(inspect('Run on both directors', 'systemctl status keepalived; check_lvs_director'))],
   })
 }
 
 function explainMove({ vip, owners, options, names }: AskedVip): Finding {
   const rounds = vip.rounds?.length ?? 1
   const text = say`${listOwners(owners)} answered for ${names} one after the other: a failover, or two MASTERs`
-  const showLogs = look('If the result is the same, run on both directors', 'journalctl -u keepalived -n 50')
+  const showLogs = inspect(
+    'If the result is the same, run on both directors',
+    'journalctl -u keepalived -n 50',
+  )
   const actions =
     rounds > 1
-      ? [look('Run the check again'), elsewhere(showLogs)]
+      ? [inspect('Run the check again'), elsewhere(showLogs)]
       : [fix(`Use -t ${2 * options.count + 4}, so that the check can ask twice`)]
   return report('hand-over', text, { values: { macs: listMacs(owners), rounds }, actions })
 }
@@ -147,7 +150,7 @@ function explainUnknown({ mac, shown }: MacOwner, names: string, guess: string, 
   return report('director-unknown', say`${shown} answers for ${names}: perhaps ${guess} unknown`, {
     values: { macs: mac, interface: device },
     actions: [
-      elsewhere(look('Run on the directors', 'ip -br link')),
+      elsewhere(inspect('Run on the directors', 'ip -br link')),
       fix(`If one of them has this MAC, use --director NAME=${mac}`),
     ],
   })
@@ -172,7 +175,7 @@ function explainTwoHosts({ place, names }: AskedVip, hosts: readonly MacOwner[])
     values: { macs: listMacs(hosts), interface: place.interface },
     actions: [
       fix('Use --director NAME=MAC and --realserver NAME=MAC: then the check can name the wrong host'),
-      look('If both are directors', showAdverts(place.interface)),
+      inspect('If both are directors', showAdverts(place.interface)),
     ],
   })
 }

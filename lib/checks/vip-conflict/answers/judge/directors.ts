@@ -1,5 +1,5 @@
 import { clean, type Phrase, plural, quoteWord, say } from '@lvs/plugin/text'
-import { elsewhere, fix, look, orElse } from '#core/action.ts'
+import { elsewhere, fix, inspect, orElse } from '#core/action.ts'
 import { placeholder, thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import { isAnsweredTwice } from '#parsers/arp/round.ts'
@@ -45,8 +45,8 @@ function judgeExpected(holder: MacOwner, { facts, options, names }: AskedVip): F
   if (name !== undefined) return [explainUnexpected(names, name, owner)]
   const text = say`the holder of ${names} is unknown, expected ${owner}: all directors use the MAC of ${holder.shown}`
   const actions = [
-    look('Use --listen 4: adverts show their sender'),
-    orElse(elsewhere(look(`Run on ${owner}`, 'check_lvs_director --role master'))),
+    inspect('Use --listen 4: adverts show their sender'),
+    orElse(elsewhere(inspect(`Run on ${owner}`, 'check_lvs_director --role master'))),
   ]
   return [report('director-unknown', text, { values: { macs: holder.mac, expected: owner }, actions })]
 }
@@ -54,7 +54,7 @@ function judgeExpected(holder: MacOwner, { facts, options, names }: AskedVip): F
 function explainUnexpected(names: string, holder: string, owner: string, shown: Phrase = holder): Finding {
   return report('unexpected-owner', say`${shown} holds ${names}, expected ${owner}`, {
     values: { holder, expected: owner },
-    actions: [elsewhere(look(`Run on ${owner}`, 'check_lvs_director; journalctl -u keepalived -n 50'))],
+    actions: [elsewhere(inspect(`Run on ${owner}`, 'check_lvs_director; journalctl -u keepalived -n 50'))],
   })
 }
 
@@ -123,7 +123,7 @@ function explainDuplicate(others: readonly MacOwner[], { vip, place, facts, name
       ? [checkRealServer(vip.vip)]
       : others.some(isDirector)
         ? adviseSplitBrain(device)
-        : [findByMac(device, other?.mac), look('If it is the other director', showAdverts(device))],
+        : [findByMac(device, other?.mac), inspect('If it is the other director', showAdverts(device))],
   })
 }
 
@@ -135,7 +135,7 @@ function explainDadFailed({ place, facts, names, vips }: AskedVip): Finding {
   return report('duplicate-on-holder', text, {
     values: { interface: device, dadFailed: true },
     actions: [
-      look('Find the MAC of the other host', 'dmesg'),
+      inspect('Find the MAC of the other host', 'dmesg'),
       fix('Then run', `${removals.join('; ')}; systemctl reload keepalived`),
     ],
   })

@@ -1,5 +1,5 @@
 import type { Deadline } from '@lvs/plugin'
-import { elsewhere, fix, look } from '#core/action.ts'
+import { elsewhere, fix, inspect } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
 import { isInSubnet } from '#core/subnet.ts'
 import { holdingsOf, type Interface, isLoopback, isRunning, selectRouted } from '#parsers/host/interface.ts'
@@ -49,7 +49,7 @@ export function choosePlace(
   const found = interfaces.find(({ name }) => name === chosen)
   if (found === undefined)
     return failure('missing', `this host has no interface ${chosen}`, [
-      { ...look('Run', 'ip -br link'), isSelfEvident: true },
+      { ...inspect('Run', 'ip -br link'), isSelfEvident: true },
     ])
   if (!usesArp(found)) return failure('unreachable', `${chosen} does not support ARP`, onDirector)
   const isLocal = route.ok && route.value.type === 'local'
@@ -64,7 +64,7 @@ export function choosePlace(
 
 const onDirector = [
   elsewhere(
-    look('Run the check on a director', 'check_vip_conflict --config /etc/keepalived/keepalived.conf'),
+    inspect('Run the check on a director', 'check_vip_conflict --config /etc/keepalived/keepalived.conf'),
   ),
 ]
 const withInterface = [fix('Use -I with the interface in the network of the VIP, for example -I eth0')]

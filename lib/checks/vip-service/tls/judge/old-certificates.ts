@@ -1,6 +1,6 @@
 import { severity, state, worst } from '@lvs/plugin'
 import { joinPhrases, joinWords, type Phrase, plural, say } from '@lvs/plugin/text'
-import { elsewhere, fix, look } from '#core/action.ts'
+import { elsewhere, fix, inspect } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
 import { type About, type ProblemFacts, withoutMetrics } from '#core/finding.ts'
 import { hostAt, listPhrases } from '#core/phrase.ts'
@@ -96,10 +96,10 @@ export function judgeSample(
   return judgeCertificate(server, attempt, options) ?? { finding: state('OK', attempt.endpoint), reason: '' }
 }
 
-const findServer = look(
+const findServer = inspect(
   'If the VIP has real servers, add --realserver RIP for each, or --config FILE, to see which one it is',
 )
-const findProcess = look(
+const findProcess = inspect(
   'On the active director, look for an old process of the service, or a back end with an old certificate',
 )
 

@@ -1,5 +1,5 @@
 import { quoteWord } from '@lvs/plugin/text'
-import { type Action, elsewhere, look } from '#core/action.ts'
+import { type Action, elsewhere, inspect } from '#core/action.ts'
 import { type About, withoutMetrics } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'
 import type { FirstHop } from '#probe/host/first-hop.ts'
@@ -63,17 +63,17 @@ export function adviseNext(
   if (failed.length === 0) return undefined
   const add = 'If the VIP has real servers, add --realserver RIP for each, or --config FILE, to see'
   if (failed.some(({ finding }) => finding.rule === 'certificate-expires'))
-    return [look(`${add} which of them has this certificate`)]
+    return [inspect(`${add} which of them has this certificate`)]
   // A single wrong page explains itself.
   if (verdicts.length === 1 && !failed.some(({ finding }) => isCut.includes(finding.rule ?? '')))
     return undefined
   const question =
     failed.length < verdicts.length ? 'which real server fails' : 'whether all real servers fail'
-  return [look(`${add} ${question}`)]
+  return [inspect(`${add} ${question}`)]
 }
 
 function runOnDirector(command: string): Action {
-  return elsewhere(look('Run on the active director', command))
+  return elsewhere(inspect('Run on the active director', command))
 }
 
 function adviseOnDirector(vip: string, { firstHop, isUdp }: PathToVip): Action[] {
@@ -91,7 +91,7 @@ export function adviseWalk(vip: string, { firstHop, isRefused }: PathToVip): Act
   if (isRefused)
     return [
       runOnDirector('check_ipvs_drift'),
-      elsewhere(look('If it finds nothing, run there', 'check_lvs_director --firewall')),
+      elsewhere(inspect('If it finds nothing, run there', 'check_lvs_director --firewall')),
     ]
   const suspicion = suspectOwnHost(firstHop)
   const walk = runOnDirector('check_lvs_director --firewall')
@@ -99,7 +99,10 @@ export function adviseWalk(vip: string, { firstHop, isRefused }: PathToVip): Act
   // Another host in the network of the VIP may answer for it.
   const isNear = firstHop?.route !== undefined && firstHop.route.gateway === undefined
   const host = hostOf(vip)
-  const conflict = look('If it finds nothing, run on this host', `check_vip_conflict -H ${quoteWord(host)}`)
+  const conflict = inspect(
+    'If it finds nothing, run on this host',
+    `check_vip_conflict -H ${quoteWord(host)}`,
+  )
   return isNear ? [walk, elsewhere(conflict)] : [walk]
 }
 

@@ -1,4 +1,4 @@
-import { familyOf, look, unique, vipsOf } from '@lvs/checks/core'
+import { familyOf, inspect, unique, vipsOf } from '@lvs/checks/core'
 import { findFacing, isInNetwork, readLocalRoutes } from '@lvs/checks/facts'
 import {
   holdingsOf,
@@ -182,6 +182,6 @@ export async function findGueGap({ targets }: Roles, { files }: Boot): Promise<G
   if (!targets.some(({ method }) => method === 'TUN')) return []
   const ports = await readFouPorts(files.probes, files.deadline)
   if (!ports.ok || !ports.value.some(({ isGue }) => isGue)) return []
-  const actions = [look('Check that the boot loads the module fou, and runs ip fou add')]
+  const actions = [inspect('Check that the boot loads the module fou, and runs ip fou add')]
   return [{ subject: 'the ports for GUE after a boot', reason: 'the agent does not look for them', actions }]
 }

@@ -12,7 +12,7 @@ import { removeScratch } from './temporary-files.ts'
 import type { Candidate } from './verification.ts'
 
 /** What publish() would do, without the verification. Nothing is written. */
-export function inspect(publication: Publication, settings: PublishSettings = {}): PublishReport {
+export function previewPublication(publication: Publication, settings: PublishSettings = {}): PublishReport {
   try {
     const folder = findFolder(publication.folder)
     return reportOf(survey(publication, settings, folder), folder)

@@ -10,7 +10,7 @@ import {
 } from 'node:fs'
 import { userInfo } from 'node:os'
 import { basename, dirname, join, relative } from 'node:path'
-import { look } from '@lvs/checks/core'
+import { inspect } from '@lvs/checks/core'
 import { readFile } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { clean, quoteWord, shorten } from '@lvs/plugin/text'
@@ -81,7 +81,7 @@ export async function verifyIcinga2(candidate: Candidate): Promise<Verification>
   if (unread.length > 0)
     throw new Refusal(
       'Icinga 2 cannot read the new files',
-      [look('Check who may read them', `ls -l ${quoteWord(folder)}`)],
+      [inspect('Check who may read them', `ls -l ${quoteWord(folder)}`)],
       unread,
     )
   const dump = readFile(join(cache, 'icinga2.debug'), dumpLimit)

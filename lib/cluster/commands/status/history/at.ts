@@ -1,6 +1,6 @@
 /** `--at`: a look of the history stands for the hosts. */
 
-import { type Hint, look as lookAt, orderBy } from '@lvs/checks/core'
+import { type Hint, inspect as lookAt, orderBy } from '@lvs/checks/core'
 import { severity } from '@lvs/plugin'
 import { describeFailure } from '#agent/summarize.ts'
 import { formatTime } from '#core/time.ts'

@@ -1,7 +1,7 @@
 /** What to do about harm to real clients. */
 
 import { formatLogCommand, type Server, slowMs, splitAddress } from '@lvs/checks/balancers'
-import { type Action, fix, look, orElse, shortenKey, sumOf } from '@lvs/checks/core'
+import { type Action, fix, inspect, orElse, shortenKey, sumOf } from '@lvs/checks/core'
 import type { TableRow } from '@lvs/checks/simulation'
 import { joinWords } from '@lvs/plugin/text'
 import type { Witness } from '#balancers/traffic/verdict.ts'
@@ -26,7 +26,7 @@ export function adviseOnTraffic(
   const actions: Action[] = adviseOnHarm(finding, all, parts)
   const { logServers } = tree.balancer
   if (logServers === undefined || harm.failure?.kind === 'proxy' || !lacksServers(finding)) return actions
-  return [...actions.slice(0, 1), look(`To see which server it is, ${logServers}`)]
+  return [...actions.slice(0, 1), inspect(`To see which server it is, ${logServers}`)]
 }
 
 function adviseOnHarm(finding: TrafficFinding, all: readonly TrafficFinding[], parts: Parts): Action[] {
@@ -35,25 +35,25 @@ function adviseOnHarm(finding: TrafficFinding, all: readonly TrafficFinding[], p
   const names: string = joinWords(namesOf(listSuspects(finding)), 3)
   const program = findProgramOfTree(tree, parts)
   const log: string | undefined = program && formatLogCommand(program)
-  const ofProxy: Action = look(`On ${director}, read the log of ${balancer.name}`, log && `sudo ${log}`)
+  const ofProxy: Action = inspect(`On ${director}, read the log of ${balancer.name}`, log && `sudo ${log}`)
   const failure = kind === 'slow' ? undefined : harm.failure?.kind
   if (failure === 'proxy' && harm.failure?.isMisrouted && balancer.proxy)
     return [
-      look(`On ${director}, check the names and the paths in the routes of ${balancer.name}`),
+      inspect(`On ${director}, check the names and the paths in the routes of ${balancer.name}`),
       orElse(fix('If you have removed these pages on purpose, answer 410 for them')),
     ]
   if (harm.failure?.code === 429)
     return [fix('Raise the limit. Behind a CDN or a proxy, count by the address of the real client')]
   if (finding.source === 'handshakes')
     return [
-      look(`On ${names}, check the packet filter, and the route back to the clients`),
-      look(`On ${director}, list the clients that wait (SYN_RECV)`, 'sudo ipvsadm -Lnc'),
+      inspect(`On ${names}, check the packet filter, and the route back to the clients`),
+      inspect(`On ${director}, list the clients that wait (SYN_RECV)`, 'sudo ipvsadm -Lnc'),
     ]
   if (names === '' || (failure === 'proxy' && balancer.proxy)) return [ofProxy]
   if (failure === 'suspended')
     return [ofProxy, fix('If only some requests fail there, add max_fails=0 to these servers, and reload')]
   const isLate: boolean = kind === 'slow' || failure === 'timeout' || failure === 'queue'
-  const ofServer: Action = look(
+  const ofServer: Action = inspect(
     isLate
       ? `On ${names}, check the load, and what the application waits for`
       : `On ${names}, read the log of the application`,
@@ -69,12 +69,12 @@ function adviseOnHarm(finding: TrafficFinding, all: readonly TrafficFinding[], p
   if (finding.source === 'lifetimes' && kind === 'slow')
     return [
       ofServer,
-      orElse(look('If long connections are normal, find out why the others end theirs at once')),
+      orElse(inspect('If long connections are normal, find out why the others end theirs at once')),
     ]
   const drain: Action | undefined = adviseDrain(finding, all, names, parts)
   if (drain === undefined) return [ofServer]
   const again: string = '. Check again after the drain, because its other pools may fail too'
-  return [drain, hasOtherPools(finding, all) ? look(ofServer.text + again) : ofServer]
+  return [drain, hasOtherPools(finding, all) ? inspect(ofServer.text + again) : ofServer]
 }
 
 /** A pool with fewer requests needs longer to prove the same fault, so the drain omits it. */

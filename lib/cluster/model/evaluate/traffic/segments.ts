@@ -1,7 +1,7 @@
 /** Reports the hosts whose packets get lost. An IPVS director only forwards packets, so its real servers show a loss there. */
 
 import { findHarm, type Harm, type Server, shareOf, splitAddress } from '@lvs/checks/balancers'
-import { type Action, elsewhere, groupAlike, look, sumOf } from '@lvs/checks/core'
+import { type Action, elsewhere, groupAlike, inspect, sumOf } from '@lvs/checks/core'
 import { formatCount, joinWords } from '@lvs/plugin/text'
 import { resentLimits } from '#balancers/traffic/thresholds.ts'
 import { describeWindow } from '#balancers/traffic/words.ts'
@@ -120,10 +120,10 @@ function reportLoss(loss: Loss, { findDirector }: Parts): Problem {
         : ''
   const actions: Action[] =
     place === 'link'
-      ? [look('Check its cable and its switch port, and look for errors and drops', 'ip -s -s link')]
+      ? [inspect('Check its cable and its switch port, and look for errors and drops', 'ip -s -s link')]
       : [
-          look('See which peers get the resent segments (retrans)', 'ss -tin'),
-          look('Check the switches, the routers and the uplink on the way to them'),
+          inspect('See which peers get the resent segments (retrans)', 'ss -tin'),
+          inspect('Check the switches, the routers and the uplink on the way to them'),
         ]
   return {
     rule: 'segments-resent',
@@ -164,7 +164,7 @@ function blameServer(loss: Loss, parts: Parts): Problem | undefined {
     values: { ...usual.values, symptom: text, numbers: `The other neighbours of ${host} answer each ping` },
     actions: [
       elsewhere(
-        look(
+        inspect(
           `On ${name}, check its cable and its switch port, and look for errors and drops`,
           'ip -s -s link',
         ),
@@ -191,8 +191,8 @@ function blameCommonPath(ofDirector: Problem, losses: readonly Loss[]): Problem 
       numbers: `The share of resent TCP segments is ${joinWords(shares, 3)}`,
     },
     actions: [
-      look('Check the cable and the switch port of this director', 'ip -s -s link'),
-      elsewhere(look(`If ${host} is fine, check the switch, the router and the uplink`)),
+      inspect('Check the cable and the switch port of this director', 'ip -s -s link'),
+      elsewhere(inspect(`If ${host} is fine, check the switch, the router and the uplink`)),
     ],
     explains: ['packets-lost', 'loss'],
   }

@@ -1,4 +1,4 @@
-import { elsewhere, fix, look, orElse, unique } from '@lvs/checks/core'
+import { elsewhere, fix, inspect, orElse, unique } from '@lvs/checks/core'
 import { findScheduler } from '@lvs/checks/parsers'
 import { count, joinWords, plural, withVerb } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
@@ -112,7 +112,7 @@ export function* judgeClients(progress: Progress): Generator<Concern> {
   const directors: string = joinWords(names)
   const wait = elsewhere(fix('Wait, and ask again'))
   const list = elsewhere(
-    look(`List the connections on ${directors}`, formatConnections(busy) ?? 'ipvsadm -Lnc'),
+    inspect(`List the connections on ${directors}`, formatConnections(busy) ?? 'ipvsadm -Lnc'),
   )
   const proxy: Use | undefined = busy.find(({ membership, open }) => membership && open === undefined)
   const uncounted: string = proxy

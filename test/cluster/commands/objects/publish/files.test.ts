@@ -13,7 +13,7 @@ import {
 } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { inspect } from '../../../../../lib/cluster/commands/objects/publish/publish.ts'
+import { previewPublication } from '../../../../../lib/cluster/commands/objects/publish/publish.ts'
 import { formatHint } from '../../../../../lib/plugin/result/action.ts'
 import { makeFolder } from '../../../../support/temporary.ts'
 import { contentOf, publicationOf, run } from './support.ts'
@@ -39,12 +39,12 @@ describe('the first run', () => {
 
   test('can be inspected before, which writes nothing', () => {
     using folder = makeFolder()
-    expect(inspect(publicationOf(folder.path, files)).written).toEqual(['a.cfg', 'sub/b.cfg'])
+    expect(previewPublication(publicationOf(folder.path, files)).written).toEqual(['a.cfg', 'sub/b.cfg'])
     expect(contentOf(folder.path)).toEqual({})
   })
 
   test('is refused if the folder does not exist', () => {
-    const [refusal] = inspect(publicationOf('/no/such/folder', files)).refused
+    const [refusal] = previewPublication(publicationOf('/no/such/folder', files)).refused
     expect(formatHint(refusal?.hint)).toContain('mkdir -p /no/such/folder')
   })
 })
@@ -65,7 +65,7 @@ describe('a second run', () => {
     await run(publicationOf(folder.path, files))
     const publication = publicationOf(folder.path, { 'a.cfg': 'command[a]=/bin/false\n' })
     const expected = { written: ['a.cfg'], unchanged: [], removed: ['sub/b.cfg'] }
-    expect(inspect(publication)).toMatchObject(expected)
+    expect(previewPublication(publication)).toMatchObject(expected)
     expect(await run(publication)).toMatchObject(expected)
     expect(contentOf(folder.path)).toEqual({
       'a.cfg': expect.stringMatching(/\ncommand\[a\]=\/bin\/false\n$/),
@@ -144,7 +144,7 @@ describe('no file changes if', () => {
     const before = contentOf(folder.path)
     const next = publicationOf(folder.path, { 'new.cfg': '', 'sub/b.cfg': '# new\n', 'a.cfg': '# new\n' })
     const name = title.startsWith('its folder') ? 'sub' : 'a.cfg'
-    for (const report of [inspect(next), await run(next)]) {
+    for (const report of [previewPublication(next), await run(next)]) {
       expect(report).toMatchObject({ written: [], removed: [], refused: [{}] })
       expect(report.refused[0]?.message).toContain(`'${folder.path}/${name}'`)
     }
