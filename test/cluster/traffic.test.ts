@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { publishPool } from '../../lib/checks/balancers/program.ts'
-import type { Stretch, Traffic } from '../../lib/checks/balancers/traffic/traffic.ts'
+import type { TimeBucket, Traffic } from '../../lib/checks/balancers/traffic/traffic.ts'
 import type { Pool, Server } from '../../lib/checks/balancers/tree.ts'
 import { renderStatusJson } from '../../lib/cluster/commands/status/output/data.ts'
 import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
@@ -20,7 +20,7 @@ const services = ['TCP 192.0.2.10:80', 'TCP 192.0.2.10:443']
 function seen(
   requests: number,
   failed: number,
-  more: Partial<Stretch> = {},
+  more: Partial<TimeBucket> = {},
   minutes = 1,
 ): { traffic: Traffic[] } {
   const failure = failed > 0 ? ({ kind: 'status', code: 500 } as const) : undefined

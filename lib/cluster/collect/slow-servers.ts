@@ -4,8 +4,8 @@ import {
   keyOfServer,
   recallTraffic,
   roundSeconds,
-  type Stretch,
   slowMs,
+  type TimeBucket,
 } from '@lvs/checks/balancers'
 import { formatEndpoint } from '@lvs/checks/core'
 import type { DirectResult } from '@lvs/checks/facts'
@@ -50,10 +50,10 @@ export async function timeSlowServers(
       const byServer = Map.groupBy([...first, ...later], each => formatEndpoint(each.address, each.port))
       return [...byServer].map(([server, own]) => [keyOfServer(key, server), [sumUp(own, seconds)]] as const)
     })
-  const stretches = new Map((await Promise.all(repeated)).flat())
+  const buckets = new Map((await Promise.all(repeated)).flat())
   const memory = await recallTraffic(nameInCache(options, 'own', vips.toSorted()[0]), probes, deadline)
-  if (memory.subjects.size + stretches.size === 0) return undefined
-  const news = { source: 'own requests', time: deadline.today(), stretches } as const
+  if (memory.subjects.size + buckets.size === 0) return undefined
+  const news = { source: 'own requests', time: deadline.today(), stretches: buckets } as const
   return listByServer(await continueTraffic(memory, news))
 }
 
@@ -70,7 +70,7 @@ function isSuspicious(answers: readonly DirectResult[], left: number): boolean {
 }
 
 /** The quickest answer counts, so a server is only slow if all of them are. */
-function sumUp(answers: readonly DirectResult[], seconds: number): Stretch {
+function sumUp(answers: readonly DirectResult[], seconds: number): TimeBucket {
   const ms: number = Math.round(1000 * Math.min(...answers.map(each => each.seconds ?? 0)))
   return { age: 0, seconds, requests: answers.length, failed: 0, ms }
 }

@@ -7,9 +7,9 @@ import {
   type Pool,
   presentSeconds,
   type Server,
-  type Stretch,
+  sumBuckets,
   sumPresent,
-  sumStretches,
+  type TimeBucket,
   type Traffic,
   type Website,
 } from '@lvs/checks/balancers'
@@ -50,7 +50,7 @@ export function measureTraffic(part: OwnTree | Website | Pool | Server): Rates |
 
 function measureSource(traffic: Traffic | undefined): Rates | undefined {
   if (traffic === undefined) return undefined
-  const { age, seconds, requests: count, failed, ms }: Stretch = sumPresent(traffic)
+  const { age, seconds, requests: count, failed, ms }: TimeBucket = sumPresent(traffic)
   if (seconds === 0 || age >= presentSeconds) return undefined
   // Counters without a failure may reach back for weeks, and that mean is not the present rate.
   const perSecond: number | undefined = seconds > maxRunIntervalSeconds ? undefined : round(count / seconds)
@@ -81,7 +81,7 @@ export function sumRates(all: readonly (Rates | undefined)[]): Rates | undefined
     seconds,
     failed,
     ms,
-  } = sumStretches(known.map(each => ({ ...each, age: 0, requests: each.count, failed: each.failed ?? 0 })))
+  } = sumBuckets(known.map(each => ({ ...each, age: 0, requests: each.count, failed: each.failed ?? 0 })))
   const rate: number = sumOf(known, each => each.perSecond ?? Number.NaN)
   const perSecond: number | undefined = Number.isNaN(rate) ? undefined : round(rate)
   if (request === undefined) return { unit: 'connection', count, seconds, perSecond }

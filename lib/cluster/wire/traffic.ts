@@ -2,14 +2,14 @@
 
 import {
   failureKinds,
-  maxPastStretches,
+  maxBuckets,
+  maxPastBuckets,
   maxSources,
-  maxStretches,
-  type PastStretch,
+  type PastBucket,
   type RequestFailure,
   type TrafficSample as Sample,
   type SourceReport,
-  type Stretch,
+  type TimeBucket,
   type Traffic,
   trafficSources,
   type Usual,
@@ -30,7 +30,7 @@ const failure = z.object({
   isMisrouted: flag,
 } satisfies KeysOf<RequestFailure>)
 
-const stretchKeys = {
+const bucketKeys = {
   age: seconds,
   seconds,
   requests: amount,
@@ -39,10 +39,10 @@ const stretchKeys = {
   ms: amount.optional(),
   denied: amount.optional(),
   late: amount.optional(),
-} satisfies KeysOf<Stretch>
+} satisfies KeysOf<TimeBucket>
 
 const isPossible = ({ requests, failed }: Sample): boolean => failed <= requests
-const stretch = z.object(stretchKeys).refine(isPossible)
+const bucket = z.object(bucketKeys).refine(isPossible)
 const sample = z.object({ requests: amount, failed: amount }).optional()
 const visitors = z
   .object({
@@ -56,22 +56,22 @@ const visitors = z
   } satisfies KeysOf<Visitors>)
   .optional()
 
-const pastStretch = z
+const pastBucket = z
   .object({
-    ...stretchKeys,
+    ...bucketKeys,
     timed: amount.optional(),
     lateMs: amount.optional(),
     visitors,
     waiting: visitors,
-  } satisfies KeysOf<PastStretch>)
+  } satisfies KeysOf<PastBucket>)
   .refine(isPossible)
 
-export const windowSchema = z.object({ ...stretchKeys, visitors })
+export const windowSchema = z.object({ ...bucketKeys, visitors })
 
 const traffic = z.object({
   source: z.enum(trafficSources),
-  stretches: z.array(stretch).max(maxStretches),
-  past: z.array(pastStretch).max(maxPastStretches).optional(),
+  stretches: z.array(bucket).max(maxBuckets),
+  past: z.array(pastBucket).max(maxPastBuckets).optional(),
   usual: z.object({ share: share.optional(), ms: amount.optional() } satisfies KeysOf<Usual>).optional(),
   lone: amount.optional(),
   rejected: z.object({ code, share, isWide: flag }).optional(),

@@ -4,7 +4,7 @@ import {
   mayAlarm,
   type SourceReport,
   shortenPast,
-  sumStretches,
+  sumBuckets,
   type Traffic,
   withoutTree,
 } from '@lvs/checks/balancers'
@@ -133,7 +133,7 @@ function selectRestless(all: readonly ServerTraffic[]): ServerTraffic[] {
 function shortenCourse(traffic: Traffic): Traffic {
   const groups = Map.groupBy(traffic.stretches, ({ age }) => [3, 55, 150].findIndex(end => age < end))
   const past = traffic.past?.some(hasHarm) ? shortenPast(traffic.past, 6) : undefined
-  return { ...traffic, stretches: [...groups.values()].map(sumStretches), past }
+  return { ...traffic, stretches: [...groups.values()].map(sumBuckets), past }
 }
 
 function stringify(answer: object, edit: TrafficEdit): string {

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest'
 import { parseHaproxyConfig } from '../../../lib/checks/balancers/haproxy/config.ts'
 import { reader } from '../../../lib/checks/balancers/haproxy/reader.ts'
 import type { RunningProxy } from '../../../lib/checks/balancers/proxy/proxy.ts'
-import { sumStretches } from '../../../lib/checks/balancers/traffic/traffic.ts'
+import { sumBuckets } from '../../../lib/checks/balancers/traffic/traffic.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { findProgram } from '../../../lib/checks/probe/programs/command.ts'
 import { world } from '../../../lib/checks/runtime/real-probes.ts'
@@ -81,7 +81,7 @@ need('haproxy')('the real HAProxy', () => {
       const request = { proxy, config, pools: config.pools, services: [], isEdited: false }
       const { pools } = await within(60, deadline => reader.observe(request, probes, deadline))
       return pools[0]?.servers.flatMap(({ traffic = [] }) =>
-        traffic.map(({ source, stretches }) => ({ source, ...sumStretches(stretches) })),
+        traffic.map(({ source, stretches }) => ({ source, ...sumBuckets(stretches) })),
       )
     }
     expect(await Promise.all([observe(log), observe(`${folder.path}/missing`)])).toMatchObject([

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { parseHaproxyConfig } from '../../../lib/checks/balancers/haproxy/config.ts'
-import { measureStretch } from '../../../lib/checks/balancers/haproxy/counts.ts'
+import { measureBucket } from '../../../lib/checks/balancers/haproxy/counts.ts'
 import { compareLimits } from '../../../lib/checks/balancers/haproxy/limits.ts'
 import { readMessages } from '../../../lib/checks/balancers/haproxy/log.ts'
 import { compileFormats, parseRequestLine } from '../../../lib/checks/balancers/haproxy/log-format.ts'
@@ -79,7 +79,7 @@ test.each([
   let mean: number = ms
   for (let at = requests + 1; at <= requests + more; at++) mean += (expected - mean) / Math.min(at, 512)
   const after: Counts = { requests: requests + more, failures: {}, ms: Math.ceil(mean) }
-  expect(Math.abs(Number(measureStretch(after, { requests, failures: {}, ms })) - expected)).toBeLessThan(100)
+  expect(Math.abs(Number(measureBucket(after, { requests, failures: {}, ms })) - expected)).toBeLessThan(100)
 })
 
 const formatLine = (status = 200, client = '192.0.2.50', path = '/a', state = '----'): string =>

@@ -4,7 +4,7 @@ import { addTraffic, readPortsTraffic } from '../../../lib/checks/balancers/ngin
 import { parseNginxErrors } from '../../../lib/checks/balancers/nginx/observe.ts'
 import { findEntrances, type RunningProxy } from '../../../lib/checks/balancers/proxy/proxy.ts'
 import type { NoteSource, SourceReport } from '../../../lib/checks/balancers/source.ts'
-import { sumStretches, type Traffic } from '../../../lib/checks/balancers/traffic/traffic.ts'
+import { sumBuckets, type Traffic } from '../../../lib/checks/balancers/traffic/traffic.ts'
 import { limits } from '../../../lib/checks/core/limits.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
@@ -50,7 +50,7 @@ function makeProbes({ files, modified = now, available = 1e9, isOpenToAll, onRea
 }
 
 function spell(traffic: readonly Traffic[]): string {
-  const { requests, failed, failure: how } = sumStretches(traffic.flatMap(({ stretches }) => stretches))
+  const { requests, failed, failure: how } = sumBuckets(traffic.flatMap(({ stretches }) => stretches))
   return `${failed} of ${requests}${how ? `, ${how.kind} ${how.code}` : ''}`
 }
 

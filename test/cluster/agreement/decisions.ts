@@ -1,6 +1,6 @@
 import { makeOutlook } from '../../../lib/cluster/predict/outlook/outlook.ts'
 import { type Prediction, stateOf } from '../../../lib/cluster/predict/prediction.ts'
-import { listStretches } from '../../../lib/cluster/report/words/stretches.ts'
+import { listRolePeriods } from '../../../lib/cluster/report/words/role-periods.ts'
 import type { Finding } from '../../../lib/cluster/rules/findings.ts'
 import { readMemory } from '../../../lib/cluster/wire/memory.ts'
 import { listDecisions } from '../generated/distort.ts'
@@ -28,7 +28,7 @@ export async function listAllDecisions(views: Views): Promise<Record<string, unk
     ),
     verdicts: [clients, reserve].map(({ state, isQualified, title }) => [state, isQualified, title]),
     forecasts: board.forecasts.map(({ result: _, ...each }) => each),
-    stretches: listStretches(cluster, 0),
+    stretches: listRolePeriods(cluster, 0),
     metrics: metrics.flatMap(({ name, labels, value }) =>
       JSON.stringify([name, { ...labels, error: undefined }, value]),
     ),

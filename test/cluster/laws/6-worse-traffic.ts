@@ -1,6 +1,6 @@
 /** More failures or longer waits never lower the state. Each trial makes the traffic of the previous one worse. */
 
-import { type Stretch, slowMs, type Traffic } from '../../../lib/checks/balancers/traffic/traffic.ts'
+import { slowMs, type TimeBucket, type Traffic } from '../../../lib/checks/balancers/traffic/traffic.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import type { State } from '../../../lib/plugin/result/state.ts'
 import type { Law } from './support/law.ts'
@@ -8,17 +8,17 @@ import { Output } from './support/output.ts'
 
 interface Step {
   readonly subject: string
-  readonly worsen: (stretch: Stretch) => Stretch
+  readonly worsen: (bucket: TimeBucket) => TimeBucket
 }
 
 const ladders: Readonly<Record<string, readonly Step[]>> = {
   'more failures': [0.03, 0.1, 0.3, 1].map(share => ({
     subject: `${100 * share} % of the good requests fail`,
-    worsen: stretch => addFailures(stretch, share),
+    worsen: bucket => addFailures(bucket, share),
   })),
   'longer waits': [500, 5_000, 16_000, 120_000].map(ms => ({
     subject: `each answer takes ${ms} ms longer`,
-    worsen: stretch => addWait(stretch, ms),
+    worsen: bucket => addWait(bucket, ms),
   })),
 }
 
@@ -53,15 +53,15 @@ export const worseTraffic: Law = {
   },
 }
 
-function addFailures(stretch: Stretch, share: number): Stretch {
-  const { requests, failed, failure = { kind: 'status', code: 500 } } = stretch
+function addFailures(bucket: TimeBucket, share: number): TimeBucket {
+  const { requests, failed, failure = { kind: 'status', code: 500 } } = bucket
   const more: number = Math.round((requests - failed) * share)
-  return more === 0 ? stretch : { ...stretch, failed: failed + more, failure }
+  return more === 0 ? bucket : { ...bucket, failed: failed + more, failure }
 }
 
-function addWait(stretch: Stretch, more: number): Stretch {
-  const { requests, ms, late } = stretch
-  return ms === undefined ? stretch : { ...stretch, ms: ms + more, late: more >= slowMs ? requests : late }
+function addWait(bucket: TimeBucket, more: number): TimeBucket {
+  const { requests, ms, late } = bucket
+  return ms === undefined ? bucket : { ...bucket, ms: ms + more, late: more >= slowMs ? requests : late }
 }
 
 /** undefined if nothing changes. Only logs and counters show answers: in other sources, scanners look like failures. */
@@ -69,9 +69,9 @@ function changeTraffic(snapshot: Snapshot, change: Step['worsen']): Snapshot | u
   let hasChanged: boolean = false
   const text: string = JSON.stringify(snapshot, (_, value: Partial<Traffic> | undefined) => {
     if (!value?.stretches || (value.source !== 'log' && value.source !== 'counters')) return value
-    const stretches: Stretch[] = value.stretches.map(change)
-    hasChanged ||= stretches.some((each, at) => each !== value.stretches?.[at])
-    return { ...value, stretches }
+    const buckets: TimeBucket[] = value.stretches.map(change)
+    hasChanged ||= buckets.some((each, at) => each !== value.stretches?.[at])
+    return { ...value, stretches: buckets }
   })
   return hasChanged ? JSON.parse(text) : undefined
 }

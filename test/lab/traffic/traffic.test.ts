@@ -1,6 +1,6 @@
 /** Judges what the kernel of the lab has shown. */
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import type { Stretch } from '../../../lib/checks/balancers/traffic/traffic.ts'
+import type { TimeBucket } from '../../../lib/checks/balancers/traffic/traffic.ts'
 import { type Connection, parseConnections } from '../../../lib/checks/parsers/ipvs/connections.ts'
 import { parseTable } from '../../../lib/checks/parsers/ipvs/parse-table.ts'
 import { readAnswer } from '../../../lib/cluster/wire/read-answer.ts'
@@ -49,11 +49,11 @@ const notify = (snapshot: Snapshot): string =>
 /** The same cluster, but only our own requests have shown that web2 is slow. */
 function withTimings(requests: number = 3): Snapshot {
   const timings = [4, 4_000].map((ms, at) => {
-    const stretches: Stretch[] = [{ age: 0, seconds: 4, requests, failed: 0, ms }]
+    const buckets: TimeBucket[] = [{ age: 0, seconds: 4, requests, failed: 0, ms }]
     return {
       service,
       server: `192.0.2.2${at + 1}:80`,
-      traffic: [{ source: 'own requests' as const, stretches }],
+      traffic: [{ source: 'own requests' as const, stretches: buckets }],
     }
   })
   return { ...slow, timings, views: slow.views.map(each => ({ ...each, forwarded: undefined })) }
@@ -115,11 +115,11 @@ describe('the advice to drain', () => {
 test('an answer that is too long keeps its table, and the traffic that shows a fault', () => {
   const [view] = slow.views
   const calm = Array.from({ length: 15_000 }, (_, at) => {
-    const stretches: Stretch[] = [{ age: 0, seconds: 60, requests: (at * 7_919) % 10_007, failed: 0 }]
+    const buckets: TimeBucket[] = [{ age: 0, seconds: 60, requests: (at * 7_919) % 10_007, failed: 0 }]
     return {
       service: `FWM ${at}`,
       server: '192.0.2.21:80',
-      traffic: [{ source: 'connections' as const, stretches }],
+      traffic: [{ source: 'connections' as const, stretches: buckets }],
     }
   })
   const views = [{ host: 'lvs1', ...view, forwarded: [...calm, ...(view?.forwarded ?? [])] }]

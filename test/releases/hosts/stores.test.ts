@@ -6,7 +6,7 @@ import { describe, expect, test, vi } from 'vitest'
 import { nameMemory } from '../../../lib/checks/balancers/proxy/proxy.ts'
 import { type Counts, followCounters } from '../../../lib/checks/balancers/traffic/counters.ts'
 import { followRequests } from '../../../lib/checks/balancers/traffic/requests.ts'
-import { sumStretches, type Traffic } from '../../../lib/checks/balancers/traffic/traffic.ts'
+import { sumBuckets, type Traffic } from '../../../lib/checks/balancers/traffic/traffic.ts'
 import { loadVisits } from '../../../lib/checks/balancers/traffic/visitors/visits.ts'
 import { formatEndpoint } from '../../../lib/checks/core/endpoint.ts'
 import { parseConnections } from '../../../lib/checks/parsers/ipvs/connections.ts'
@@ -97,7 +97,7 @@ function nameTraffic(proxy: 'HAProxy' | 'nginx', part: string): string {
 }
 
 function countRequests(traffic: Traffic | undefined): number {
-  return sumStretches(traffic?.stretches ?? []).requests
+  return sumBuckets(traffic?.stretches ?? []).requests
 }
 
 test('the recorder knows each kind of 0.12.0, and notices a missing one', () => {
@@ -152,7 +152,7 @@ describe.each(releasesWithHosts)('the store of an agent of %s', release => {
       probes,
       deadline,
     )
-    expect(sumStretches(traffic.get(pool)?.stretches ?? []).failed).toBe(25)
+    expect(sumBuckets(traffic.get(pool)?.stretches ?? []).failed).toBe(25)
   })
 
   /** The next look of the director with IPVS. The list has 60 new connections in this state. */

@@ -2,7 +2,7 @@ import { chmodSync, cpSync, readdirSync, readFileSync, utimesSync } from 'node:f
 import { basename, join } from 'node:path'
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { recallTraffic } from '../../../lib/checks/balancers/traffic/memory.ts'
-import { sumStretches } from '../../../lib/checks/balancers/traffic/traffic.ts'
+import { sumBuckets } from '../../../lib/checks/balancers/traffic/traffic.ts'
 import { findOwnId } from '../../../lib/checks/probe/files/store.ts'
 import { findRises } from '../../../lib/checks/probe/host/counter-memory.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
@@ -328,7 +328,7 @@ describe.each(releasesWith('director/door'))('the past that %s has stored', rele
     const [, name = '', inode] = /^traffic-(.*)-(\d+)$/.exec(findFile(host.own, 'traffic-HAProxy')) ?? []
     const probes = { ...host.probes, describeFile: async () => success({ inode }) } as unknown as Probes
     const { subjects } = await recallTraffic(name, probes, deadline)
-    expect(sumStretches(subjects.get('web')?.stretches ?? []).requests).toBeGreaterThan(0)
+    expect(sumBuckets(subjects.get('web')?.stretches ?? []).requests).toBeGreaterThan(0)
   })
 
   test('its agent knows the settings that it has sent', () => {

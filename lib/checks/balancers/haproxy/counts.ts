@@ -64,7 +64,7 @@ function countConnections(row: Row): Counts {
 }
 
 /** The mean time of the requests between two readings. After a repair, rtime itself needs thousands of requests to fall. */
-export function measureStretch(after: Counts, before: Counts): number | undefined {
+export function measureBucket(after: Counts, before: Counts): number | undefined {
   const [now, earlier] = [after.ms, before.ms ?? 0]
   // rtime is rounded, and the formula would multiply that error.
   if (now === undefined || Math.abs(now - earlier) <= 1) return now

@@ -8,7 +8,7 @@ import { reportSource } from '../source.ts'
 import type { LoggedRequest } from '../traffic/logged-request.ts'
 import { keyOfAll, keyOfServer } from '../traffic/memory.ts'
 import { followRequests } from '../traffic/requests.ts'
-import { presentSeconds, type Stretch, shareOf, sumStretches, type Traffic } from '../traffic/traffic.ts'
+import { presentSeconds, shareOf, sumBuckets, type TimeBucket, type Traffic } from '../traffic/traffic.ts'
 import { type EarlierVisits, loadVisits } from '../traffic/visitors/visits.ts'
 import { findDenial, readLastMessages } from './log.ts'
 import { compileFormats, parseRequestLine } from './log-format.ts'
@@ -104,16 +104,16 @@ export function agrees(
   now: number,
 ): boolean {
   const reach: number = (now - log.since) / 1000
-  const present: Stretch[] = stretches.filter(
+  const present: TimeBucket[] = stretches.filter(
     ({ age }, at) => at === 0 || age < Math.min(presentSeconds, reach),
   )
   // The log may begin within the oldest stretch, before or after its requests.
-  const whole: Stretch[] = present.filter(({ age, seconds }, at) => at === 0 || age + seconds <= reach)
-  return [whole, present].some(each => agreesWith(sumStretches(each), pool, log, request, now))
+  const whole: TimeBucket[] = present.filter(({ age, seconds }, at) => at === 0 || age + seconds <= reach)
+  return [whole, present].some(each => agreesWith(sumBuckets(each), pool, log, request, now))
 }
 
 function agreesWith(
-  counted: Stretch,
+  counted: TimeBucket,
   pool: string,
   { byPool, since }: Log,
   { config }: WatchRequest,
@@ -133,7 +133,7 @@ function agreesWith(
   )
 }
 
-function hasAllServed(logged: number, { requests, failed }: Stretch, covered: number): boolean {
+function hasAllServed(logged: number, { requests, failed }: TimeBucket, covered: number): boolean {
   const served: number = covered * (requests - failed)
   return served >= minServed && logged >= 0.8 * served
 }

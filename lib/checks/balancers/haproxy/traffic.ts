@@ -18,11 +18,11 @@ import {
   ownRequests,
   presentSeconds,
   slowMs,
+  sumBuckets,
   sumPresent,
-  sumStretches,
   type Traffic,
 } from '../traffic/traffic.ts'
-import { measureStretch } from './counts.ts'
+import { measureBucket } from './counts.ts'
 import {
   agrees,
   followLog,
@@ -69,7 +69,7 @@ export async function followStatistics(
       source: isHttp ? 'counters' : 'connections',
       first: reading,
       readAgain: () => readAgain().then(state => state && take(state)),
-      measure: measureStretch,
+      measure: measureBucket,
     } as const
     return [...(await followCounters(source, probes, deadline))]
   }
@@ -118,7 +118,7 @@ export async function followStatistics(
 
 /** The whole log, but only if its past has failures that belong to no pool. */
 function listUnplaced({ pools, config }: WatchRequest, logged: Traffics): [string, Traffic][] {
-  const count = (key: string): number => sumStretches(logged.get(key)?.past ?? []).failed
+  const count = (key: string): number => sumBuckets(logged.get(key)?.past ?? []).failed
   const unplaced: number = pools.reduce((left, { name }) => left - count(name), count(keyOfAll))
   const whole: Traffic | undefined = logged.get(keyOfAll)
   return whole && unplaced >= minFailures && !config.requestLog?.isFiltered ? [[keyOfAll, whole]] : []
@@ -180,7 +180,7 @@ function looksHarmed(traffic: Traffic | undefined): boolean {
 
 /** A first look only sees a few seconds. The log shows whether the earlier failures are recent. */
 function hasUnseenFailures(whole: Counts | undefined, traffic: Traffic | undefined): boolean {
-  const { seconds, failed } = sumStretches(traffic?.stretches ?? [])
+  const { seconds, failed } = sumBuckets(traffic?.stretches ?? [])
   const all: number = whole === undefined ? 0 : countFailed(whole)
   return seconds < presentSeconds / 2 && all >= minFailures && all > failed
 }
@@ -200,6 +200,6 @@ function addDetails(counted: Traffic, logged: Traffic): Traffic {
   // The counters cannot tell a timeout from a closed connection, and a queue from a refusal.
   const fits = (kind: string | undefined): boolean =>
     kind !== undefined && failure !== undefined && (kind === 'status') === (failure.kind === 'status')
-  const stretches = counted.stretches.map(each => (fits(each.failure?.kind) ? { ...each, failure } : each))
-  return { ...counted, stretches, rejected: logged.rejected }
+  const buckets = counted.stretches.map(each => (fits(each.failure?.kind) ? { ...each, failure } : each))
+  return { ...counted, stretches: buckets, rejected: logged.rejected }
 }

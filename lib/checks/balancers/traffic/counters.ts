@@ -10,9 +10,9 @@ import {
   presentSeconds,
   type RequestFailure,
   roundSeconds,
-  type Stretch,
   shareOf,
-  sumStretches,
+  sumBuckets,
+  type TimeBucket,
   type Traffic,
   type TrafficSource,
 } from './traffic.ts'
@@ -84,9 +84,9 @@ export async function followCounters(
     last = { ...next, time: deadline.today() }
     taken.unshift(last)
   }
-  const stretches = new Map([...last.counts.keys()].map(key => [key, listStretches(key, taken, measure)]))
+  const buckets = new Map([...last.counts.keys()].map(key => [key, listBuckets(key, taken, measure)]))
   const own: StoredReading = { run: last.run, counts: [...last.counts] }
-  return continueTraffic(memory, { source, time: last.time, stretches, own })
+  return continueTraffic(memory, { source, time: last.time, stretches: buckets, own })
 }
 
 /** The reading of the last look, or else the moment at which all counters were zero. */
@@ -116,16 +116,16 @@ function needsMore(
   return last.counts.keys().some(key => {
     const kept = subjects.get(key)
     const recent = kept?.stretches.filter(({ age }) => age + (last.time - time) / 1000 < presentSeconds) ?? []
-    const sum: Stretch = sumStretches([...listStretches(key, taken), ...recent])
+    const sum: TimeBucket = sumBuckets([...listBuckets(key, taken), ...recent])
     // A short stretch has few failures, even during a fault.
     const min: number = sum.seconds < 2 ? 1 : minFailures - 2
     return sum.failed >= min && shareOf(sum) >= Math.max(leastShare, 2 * (kept?.usual?.share ?? assumedShare))
   })
 }
 
-function listStretches(key: string, taken: readonly Taken[], measure?: CounterSource['measure']): Stretch[] {
+function listBuckets(key: string, taken: readonly Taken[], measure?: CounterSource['measure']): TimeBucket[] {
   const now: number = taken[0]?.time ?? 0
-  return taken.flatMap((later, at): Stretch | [] => {
+  return taken.flatMap((later, at): TimeBucket | [] => {
     const earlier: Taken | undefined = taken[at + 1]
     const [before, after] = [earlier, later].map(each => each?.counts.get(key))
     if (earlier === undefined || before === undefined || after === undefined) return []
@@ -140,7 +140,7 @@ function listStretches(key: string, taken: readonly Taken[], measure?: CounterSo
 }
 
 /** Counters that have fallen were cleared, at an unknown time. */
-function subtract(after: Counts, before: Counts, time: Pick<Stretch, 'age' | 'seconds'>): Stretch | [] {
+function subtract(after: Counts, before: Counts, time: Pick<TimeBucket, 'age' | 'seconds'>): TimeBucket | [] {
   const rises = failureKinds.map(kind => ({
     kind,
     by: (after.failures[kind] ?? 0) - (before.failures?.[kind] ?? 0),

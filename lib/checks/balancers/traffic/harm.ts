@@ -6,13 +6,13 @@ import {
   maxHarmAge,
   medianShare,
   minFailures,
-  type PastStretch,
+  type PastBucket,
   presentSeconds,
   type Sample,
-  type Stretch,
   shareOf,
   slowMs,
-  sumStretches,
+  sumBuckets,
+  type TimeBucket,
   type Traffic,
   usualLimit,
 } from './traffic.ts'
@@ -41,7 +41,7 @@ const minHarmSeconds: number = 5
 
 export function findHarm(traffic: Traffic, expectation: Expectation): Harm | undefined {
   const { since = Number.POSITIVE_INFINITY, slow } = expectation
-  const past: readonly PastStretch[] = selectPast(traffic)
+  const past: readonly PastBucket[] = selectPast(traffic)
   const whole: readonly Window[] = selectHarm(past, slow?.minMs)
   const all: Window[] = whole.filter(({ age, seconds }) => age + seconds <= since && age < maxWindowSeconds)
   const newest: Window | undefined = all.find(({ failed }) => failed > 0)
@@ -70,21 +70,21 @@ export function findHarm(traffic: Traffic, expectation: Expectation): Harm | und
   const proof: Window = ranked[0] ?? shown
   if (hasEnded(all, proof, limit)) return undefined
   // The past of a busy log may end before the last run, but its stretches do not.
-  const stretches = traffic.stretches.map(each =>
+  const buckets = traffic.stretches.map(each =>
     slow ? { ...each, failed: isOfMedian ? 0 : (each.late ?? 0) } : each,
   )
   // A repair that has not helped must not shorten the duration, so `since` does not count here.
-  const courses: number[] = [whole, stretches].map(each => measureCourse(each, shown).lasted)
+  const courses: number[] = [whole, buckets].map(each => measureCourse(each, shown).lasted)
   // Below a second, an agent joins the stretches. Only the user sets such a limit.
   const lasted: number = Math.max(...courses, Number(slow?.minMs) < slowMs ? Math.round(proof.seconds) : 0)
   const harmed: Window[] = all.slice(0, windows.indexOf(shown) + 1).filter(({ failed }) => failed > 0)
   // One fault may follow another.
   const enough: number = listWindows(harmed).findIndex(({ failed }) => failed >= 2 * minFailures)
-  const { failure } = sumStretches(enough < 0 ? harmed : harmed.slice(0, enough + 1))
+  const { failure } = sumBuckets(enough < 0 ? harmed : harmed.slice(0, enough + 1))
   return {
     ...shown,
     failure,
-    ms: sumStretches(harmed).ms,
+    ms: sumBuckets(harmed).ms,
     lasted,
     lastSeen: newest.age,
     proof,
@@ -127,7 +127,7 @@ export function findPeak(
 }
 
 /** The end of a busy log only shows a moment of each look. */
-function hasGap(all: readonly Stretch[], at: number): boolean {
+function hasGap(all: readonly TimeBucket[], at: number): boolean {
   const [newer, older] = all.slice(at, at + 2)
   return newer !== undefined && older !== undefined && older.age > newer.age + newer.seconds + minHarmSeconds
 }

@@ -2,12 +2,12 @@
 import { shortenPast, sumPast } from './past.ts'
 import {
   borders,
-  cutStretch,
-  maxPastStretches,
-  type PastStretch,
+  cutBucket,
+  maxPastBuckets,
+  type PastBucket,
   type Sample,
-  type Stretch,
-  sumStretches,
+  sumBuckets,
+  type TimeBucket,
   type Traffic,
   type TrafficSource,
   type Usual,
@@ -16,11 +16,11 @@ import {
 
 /** The sum for a pool whose servers have their own logs. It assumes that the requests of a stretch are spread evenly, so its numbers have fractions. */
 export function joinTraffic(source: TrafficSource, all: readonly Traffic[]): Traffic {
-  const stretches = borders.slice(1).flatMap((begin, at): Stretch | [] => {
+  const buckets = borders.slice(1).flatMap((begin, at): TimeBucket | [] => {
     const parts = all
       .flatMap(each => each.stretches)
-      .flatMap(each => cutStretch(each, borders[at] ?? 0, begin))
-    return parts.length === 0 ? [] : sumStretches(parts)
+      .flatMap(each => cutBucket(each, borders[at] ?? 0, begin))
+    return parts.length === 0 ? [] : sumBuckets(parts)
   })
   const findMost = (key: keyof Usual): number | undefined => {
     const known: number[] = all.flatMap(({ usual }) => usual?.[key] ?? [])
@@ -29,7 +29,7 @@ export function joinTraffic(source: TrafficSource, all: readonly Traffic[]): Tra
   const lone: number = all.reduce((sum, each) => sum + (each.lone ?? 0), 0)
   return {
     source,
-    stretches,
+    stretches: buckets,
     past: all.every(({ past }) => past) ? joinPasts(all.map(({ past = [] }) => past)) : undefined,
     usual: { share: findMost('share'), ms: findMost('ms') },
     lone: lone || undefined,
@@ -37,11 +37,11 @@ export function joinTraffic(source: TrafficSource, all: readonly Traffic[]): Tra
   }
 }
 
-function joinPasts(pasts: readonly (readonly PastStretch[])[]): PastStretch[] {
-  const findBorder = ({ age }: PastStretch): number =>
+function joinPasts(pasts: readonly (readonly PastBucket[])[]): PastBucket[] {
+  const findBorder = ({ age }: PastBucket): number =>
     borders.find(each => each > age) ?? 1.5 ** Math.ceil(Math.log(age) / Math.log(1.5))
-  const sorted: PastStretch[] = pasts.flat().sort((one, other) => one.age - other.age)
-  const joined = [...Map.groupBy(sorted, findBorder)].map(([border, own]): PastStretch => {
+  const sorted: PastBucket[] = pasts.flat().sort((one, other) => one.age - other.age)
+  const joined = [...Map.groupBy(sorted, findBorder)].map(([border, own]): PastBucket => {
     const join = (key: 'visitors' | 'waiting'): Visitors | undefined =>
       joinVisitors(
         pasts.flatMap(past => {
@@ -52,7 +52,7 @@ function joinPasts(pasts: readonly (readonly PastStretch[])[]): PastStretch[] {
       )
     return { ...sumPast(own), visitors: join('visitors'), waiting: join('waiting') }
   })
-  return shortenPast(joined, maxPastStretches)
+  return shortenPast(joined, maxPastBuckets)
 }
 
 /** One visitor may reach all servers, so only the server with most of them is certain. */

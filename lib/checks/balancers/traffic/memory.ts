@@ -5,20 +5,20 @@ import { openStored, type StoredFile } from '#probe/files/stored-file.ts'
 import { storedFiles } from '#probe/files/stored-files.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { Pool } from '../tree.ts'
-import { calmStretches, continuePast, mayAlarm, shortenPast, sumPast } from './past.ts'
+import { calmBuckets, continuePast, mayAlarm, shortenPast, sumPast } from './past.ts'
 import {
   countIdle,
   courseSeconds,
-  maxPastStretches,
-  maxStretches,
+  maxBuckets,
+  maxPastBuckets,
   minFailures,
-  type PastStretch,
+  type PastBucket,
   roundSeconds,
-  type Stretch,
   shareOf,
   slowMs,
+  sumBuckets,
   sumPresent,
-  sumStretches,
+  type TimeBucket,
   type Traffic,
   type TrafficSource,
   type Usual,
@@ -41,8 +41,8 @@ export function poolOf(key: string): string {
 
 interface Kept {
   /** Their ages count from the time of the file. */
-  readonly stretches: readonly Stretch[]
-  readonly past?: readonly PastStretch[] | undefined
+  readonly stretches: readonly TimeBucket[]
+  readonly past?: readonly PastBucket[] | undefined
   readonly usual?: Usual | undefined
 }
 
@@ -96,9 +96,9 @@ export interface News<Own> {
   /** Their ages count from this time, in milliseconds since the epoch. */
   readonly time: number
   /** The newest first. A subject without any is forgotten. */
-  readonly stretches: ReadonlyMap<string, readonly Stretch[]>
+  readonly stretches: ReadonlyMap<string, readonly TimeBucket[]>
   /** A log gets them from its visits. */
-  readonly pasts?: ReadonlyMap<string, readonly PastStretch[]>
+  readonly pasts?: ReadonlyMap<string, readonly PastBucket[]>
   readonly own?: Own | undefined
 }
 
@@ -128,8 +128,7 @@ export async function continueTraffic<Own>(
         source,
         usual: each.usual,
         stretches: restless.has(poolOf(key)) ? each.stretches : condense(each),
-        past:
-          each.past && shortenPast(each.past, alarming.has(poolOf(key)) ? maxPastStretches : calmStretches),
+        past: each.past && shortenPast(each.past, alarming.has(poolOf(key)) ? maxPastBuckets : calmBuckets),
       },
     ]),
   )
@@ -138,32 +137,36 @@ export async function continueTraffic<Own>(
 /** A director may have thousands of real servers, so connections only keep a past with failures. */
 function followPast(
   source: TrafficSource,
-  fresh: readonly Stretch[],
+  fresh: readonly TimeBucket[],
   earlier: Kept | undefined,
   pause: number,
-): Stretch[] | undefined {
+): TimeBucket[] | undefined {
   if (source !== 'counters' && source !== 'connections') return undefined
-  const past: Stretch[] = continuePast(fresh, earlier?.past ?? earlier?.stretches, pause)
-  return source === 'counters' || sumStretches(past).failed >= minFailures ? past : undefined
+  const past: TimeBucket[] = continuePast(fresh, earlier?.past ?? earlier?.stretches, pause)
+  return source === 'counters' || sumBuckets(past).failed >= minFailures ? past : undefined
 }
 
-function addEarlier(fresh: readonly Stretch[], earlier: readonly Stretch[], pause: number): Stretch[] {
-  const { age, seconds } = sumStretches(fresh)
-  const older: Stretch[] = earlier
+function addEarlier(
+  fresh: readonly TimeBucket[],
+  earlier: readonly TimeBucket[],
+  pause: number,
+): TimeBucket[] {
+  const { age, seconds } = sumBuckets(fresh)
+  const older: TimeBucket[] = earlier
     .map(each => ({ ...each, age: roundSeconds(each.age + pause) }))
     .filter(each => each.age > age + seconds - 0.5 && each.age < courseSeconds)
-  return shortenPast([...fresh, ...older], maxStretches)
+  return shortenPast([...fresh, ...older], maxBuckets)
 }
 
 /** No limit could make a fault of it. */
 function isCalm({ stretches }: Kept): boolean {
-  const { failed, denied = 0 } = sumStretches(stretches)
+  const { failed, denied = 0 } = sumBuckets(stretches)
   const hasFailures: boolean = failed >= minFailures && stretches.some(each => shareOf(each) >= 0.005)
   return !hasFailures && denied < minFailures && stretches.every(({ ms = 0 }) => ms < slowMs)
 }
 
 /** About the last minute. It still shows whether the clients have stopped coming. */
-function condense({ stretches }: Kept): Stretch[] {
+function condense({ stretches }: Kept): TimeBucket[] {
   const end: number = countIdle({ stretches })
   return (end > 0 ? [stretches.slice(0, end), stretches.slice(end)] : [stretches]).map(part =>
     sumPresent({ stretches: part }),
@@ -171,11 +174,11 @@ function condense({ stretches }: Kept): Stretch[] {
 }
 
 /** Keeps the file small. */
-function joinCalm(all: readonly Stretch[]): Stretch[] {
-  const joined: Stretch[] = []
+function joinCalm(all: readonly TimeBucket[]): TimeBucket[] {
+  const joined: TimeBucket[] = []
   for (const each of all) {
-    const pair: Stretch[] = [...joined.slice(-1), each]
-    const sum: Stretch = sumStretches(pair)
+    const pair: TimeBucket[] = [...joined.slice(-1), each]
+    const sum: TimeBucket = sumBuckets(pair)
     const isJoined: boolean = sum.failed === 0 && sum.seconds <= 30 && isCalm({ stretches: pair })
     if (isJoined) joined.splice(-1, 1, sum)
     else joined.push(each)
@@ -185,7 +188,7 @@ function joinCalm(all: readonly Stretch[]): Stretch[] {
 
 /** @param pause seconds since the last look */
 function learn({ stretches, past = [], usual }: Kept, pause: number): Usual | undefined {
-  const present: Stretch = sumPresent({ stretches })
+  const present: TimeBucket = sumPresent({ stretches })
   if (shareOf(present) >= usualLimit) return usual
   if (present.requests < minToLearn) {
     // Thin traffic never has enough requests in one minute.

@@ -1,29 +1,29 @@
 /** Continues and shortens the past of a subject. */
 import {
   courseSeconds,
-  cutStretch,
+  cutBucket,
+  maxBuckets,
   maxHarmAge,
   maxPastSeconds,
-  maxStretches,
   minFailures,
-  type PastStretch,
+  type PastBucket,
   roundSeconds,
-  type Stretch,
   slowMs,
-  sumStretches,
+  sumBuckets,
+  type TimeBucket,
 } from './traffic.ts'
 
 /** A past without recent harm has so many stretches. */
-export const calmStretches: number = 3
+export const calmBuckets: number = 3
 /** So many prove each share that a limit can have. */
 const enoughRequests: number = 5_000
 
-export function hasHarm({ failed, late = 0, ms = 0 }: PastStretch): boolean {
+export function hasHarm({ failed, late = 0, ms = 0 }: PastBucket): boolean {
   return failed + late > 0 || ms >= slowMs
 }
 
 /** @param all they follow each other, the newest first */
-export function sumPast(all: readonly PastStretch[]): PastStretch {
+export function sumPast(all: readonly PastBucket[]): PastBucket {
   const { visitors, waiting } = all.at(-1) ?? {}
   const waits = all.map(({ late = 0, lateMs }) => ({
     age: 0,
@@ -33,54 +33,54 @@ export function sumPast(all: readonly PastStretch[]): PastStretch {
     ms: lateMs,
   }))
   return {
-    ...sumStretches(all),
+    ...sumBuckets(all),
     timed: all.reduce((sum, { timed = 0 }) => sum + timed, 0) || undefined,
-    lateMs: sumStretches(waits).ms,
+    lateMs: sumBuckets(waits).ms,
     visitors,
     waiting,
   }
 }
 
 /** Joins the neighbours that are shortest for their age. The border at the last harm stays, because a repair begins there. */
-export function shortenPast(past: readonly PastStretch[], maxCount: number): PastStretch[] {
-  const all: PastStretch[][] = past.map(each => [each])
-  const lastHarm: PastStretch | undefined = past.find(hasHarm)
+export function shortenPast(past: readonly PastBucket[], maxCount: number): PastBucket[] {
+  const all: PastBucket[][] = past.map(each => [each])
+  const lastHarm: PastBucket | undefined = past.find(hasHarm)
   while (all.length > maxCount) {
     const costs: number[] = all.slice(1).map((older, at) => {
       const end: number = Number(all[at]?.[0]?.age)
-      const { age, seconds } = older.at(-1) as PastStretch
+      const { age, seconds } = older.at(-1) as PastBucket
       return older[0] === lastHarm ? Number.MAX_VALUE : (age + seconds - end) / (end + 10)
     })
     const at: number = costs.indexOf(Math.min(...costs))
     all[at]?.push(...(all.splice(at + 1, 1)[0] ?? []))
   }
-  return all.map(own => (own.length === 1 ? (own[0] as PastStretch) : sumPast(own)))
+  return all.map(own => (own.length === 1 ? (own[0] as PastBucket) : sumPast(own)))
 }
 
 /** Adds the stretches of a source without addresses. @param pause seconds since the last run */
 export function continuePast(
-  fresh: readonly Stretch[],
-  earlier: readonly Stretch[] | undefined,
+  fresh: readonly TimeBucket[],
+  earlier: readonly TimeBucket[] | undefined,
   pause: number,
-): Stretch[] {
+): TimeBucket[] {
   // A list of connections also has those that the last run has seen.
   const added = fresh.flatMap(each =>
-    earlier && each.age + each.seconds > pause + 0.5 ? cutStretch(each, 0, pause) : each,
+    earlier && each.age + each.seconds > pause + 0.5 ? cutBucket(each, 0, pause) : each,
   )
   const older = (earlier ?? []).map(each => ({ ...each, age: roundSeconds(each.age + pause) }))
-  const all: Stretch[] = []
+  const all: TimeBucket[] = []
   let requests: number = 0
   for (const each of [...added, ...older]) {
     if (each.age > (requests < enoughRequests ? maxPastSeconds : courseSeconds)) break
     if (each.requests > 0) all.push(each)
     requests += each.requests
   }
-  return shortenPast(all, all.some(hasHarm) ? maxStretches : calmStretches)
+  return shortenPast(all, all.some(hasHarm) ? maxBuckets : calmBuckets)
 }
 
 /** Whether a limit could open an alarm for it. Otherwise a few stretches are enough, to end one. */
-export function mayAlarm(past: readonly PastStretch[] = []): boolean {
-  const { failed, late = 0 } = sumStretches(past)
+export function mayAlarm(past: readonly PastBucket[] = []): boolean {
+  const { failed, late = 0 } = sumBuckets(past)
   const hasEnough: boolean = failed + late >= minFailures || past.some(({ ms = 0 }) => ms >= slowMs)
   return hasEnough && past.some(each => hasHarm(each) && each.age < maxHarmAge)
 }

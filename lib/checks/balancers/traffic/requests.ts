@@ -68,12 +68,12 @@ export async function followRequests(
   )
   const regulars = collectClients(isOfRealServer ? pages.flatMap(({ served }) => served) : [])
   const summaries = summarizeSubjects(requests, { since, pasts, slow, slowed, regulars, now: time })
-  const stretches = new Map([...summaries].map(([key, each]) => [key, each.stretches]))
+  const buckets = new Map([...summaries].map(([key, each]) => [key, each.stretches]))
   const slowPages: Page[] =
     slowed.size === 0 ? [] : pages.filter(({ served }) => served.some(each => slowed.has(each)))
   const harmed = new Set([...losses.map(({ page }) => page), ...slowPages])
   const own: KnownPage[] = rememberPages(pages, harmed, isQuick, known, time, config)
-  const all = await continueTraffic(memory, { source: 'log', time, stretches, pasts, own })
+  const all = await continueTraffic(memory, { source: 'log', time, stretches: buckets, pasts, own })
   return new Map([...all].map(([key, traffic]) => [key, { ...traffic, ...summaries.get(key)?.details }]))
 }
 

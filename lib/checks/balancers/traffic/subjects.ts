@@ -9,11 +9,11 @@ import {
   courseSeconds,
   findFrequent,
   minFailures,
-  type PastStretch,
+  type PastBucket,
   presentSeconds,
   roundSeconds,
-  type Stretch,
   slowMs,
+  type TimeBucket,
   type Traffic,
   usualLimit,
 } from './traffic.ts'
@@ -21,7 +21,7 @@ import {
 export interface LogContext {
   /** For each subject, the time since which none of its requests is missing. */
   readonly since: ReadonlyMap<string, number>
-  readonly pasts: ReadonlyMap<string, readonly PastStretch[]>
+  readonly pasts: ReadonlyMap<string, readonly PastBucket[]>
   /** The late answers that are not slow by design, and those of them whose pages used to be quick. */
   readonly slow: ReadonlySet<LoggedRequest>
   readonly slowed: ReadonlySet<LoggedRequest>
@@ -31,7 +31,7 @@ export interface LogContext {
 }
 
 export interface SubjectSummary {
-  readonly stretches: readonly Stretch[]
+  readonly stretches: readonly TimeBucket[]
   readonly details: Pick<Traffic, 'lone' | 'rejected' | 'slowShare'>
 }
 
@@ -79,7 +79,7 @@ function summarizeSubject(
   const present = own.filter(({ time }) => context.now - time < presentSeconds * 1000)
   const lone: number = isLone ? present.filter(each => each.failure).length : 0
   return {
-    stretches: listStretches(isLone ? own.filter(each => !each.failure) : own, reach, context),
+    stretches: listBuckets(isLone ? own.filter(each => !each.failure) : own, reach, context),
     details: {
       lone: lone || undefined,
       rejected: summarizeRejected(present),
@@ -89,7 +89,7 @@ function summarizeSubject(
 }
 
 /** Whether all failures of the last minutes belong to one or two visitors, such as a crawler. */
-function hasLoneFailures(past: readonly PastStretch[] = []): boolean {
+function hasLoneFailures(past: readonly PastBucket[] = []): boolean {
   const { failed, visitors } = sumPast(past.filter(({ age }) => age < courseSeconds))
   return failed >= minFailures && !visitors?.main?.failed && !visitors?.equal
 }
@@ -106,14 +106,14 @@ function measureSlowShare(
   return share >= usualLimit ? share : undefined
 }
 
-function listStretches(requests: readonly LoggedRequest[], reach: number, context: LogContext): Stretch[] {
+function listBuckets(requests: readonly LoggedRequest[], reach: number, context: LogContext): TimeBucket[] {
   const groups: LoggedRequest[][] = borders.map(() => [])
   for (const [time, own] of Map.groupBy(requests, each => each.time)) {
     const age: number = Math.max(0, Math.min((context.now - time) / 1000, reach - 0.01))
     const group: LoggedRequest[] | undefined = groups[borders.findIndex(each => each > age)]
     for (const each of own) group?.push(each)
   }
-  return borders.slice(1).flatMap((begin, at): Stretch | [] => {
+  return borders.slice(1).flatMap((begin, at): TimeBucket | [] => {
     const age: number = borders[at] ?? 0
     if (age >= reach) return []
     return {
@@ -127,8 +127,8 @@ function listStretches(requests: readonly LoggedRequest[], reach: number, contex
 function sumRequests(
   own: readonly LoggedRequest[],
   { slow, regulars }: LogContext,
-): Omit<Stretch, 'age' | 'seconds'> {
-  const failures: Pick<Stretch, 'failure' | 'failed'>[] = []
+): Omit<TimeBucket, 'age' | 'seconds'> {
+  const failures: Pick<TimeBucket, 'failure' | 'failed'>[] = []
   const times: number[] = []
   let late: number = 0
   let denied: number = 0

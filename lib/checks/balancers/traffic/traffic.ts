@@ -33,7 +33,7 @@ export interface RequestFailure {
 export const tooLarge: ReadonlySet<number | undefined> = new Set([413, 414, 431, 494])
 
 /** The requests that have ended within some seconds. A 4xx and a client that gave up only count for a lost page. */
-export interface Stretch {
+export interface TimeBucket {
   /** Seconds between its end and the look. */
   readonly age: number
   readonly seconds: number
@@ -49,7 +49,7 @@ export interface Stretch {
   readonly denied?: number | undefined
 }
 
-export type Sample = Pick<Stretch, 'requests' | 'failed'>
+export type Sample = Pick<TimeBucket, 'requests' | 'failed'>
 
 /** Visitors counts the addresses in a stretch and in all newer ones, for one kind of harm. */
 export interface Visitors {
@@ -67,8 +67,8 @@ export interface Visitors {
   readonly brokenPages?: Sample | undefined
 }
 
-/** Only a log gives a PastStretch more than a Stretch has. Its times then omit the pages that are slow by design. */
-export interface PastStretch extends Stretch {
+/** Only a log gives a PastBucket more than a Stretch has. Its times then omit the pages that are slow by design. */
+export interface PastBucket extends TimeBucket {
   /** The requests with a time. */
   readonly timed?: number | undefined
   /** The slowest 5 % of them have taken so long. */
@@ -87,9 +87,9 @@ export interface Usual {
 export interface Traffic {
   readonly source: TrafficSource
   /** The newest first. They may have gaps. A calm subject has only one or two. */
-  readonly stretches: readonly Stretch[]
+  readonly stretches: readonly TimeBucket[]
   /** The last requests, the newest first. With thin traffic, they reach back for days. Agents up to 0.12.0 send none. */
-  readonly past?: readonly PastStretch[] | undefined
+  readonly past?: readonly PastBucket[] | undefined
   readonly usual?: Usual | undefined
   /** The failures of one or two visitors among others. The stretches do not contain them. */
   readonly lone?: number | undefined
@@ -111,8 +111,8 @@ export const freshSeconds: number = 10
 export const courseSeconds: number = 300
 /** Seconds. An older look says little about the present. */
 export const maxRunIntervalSeconds: number = 660
-export const maxStretches: number = 24
-export const maxPastStretches: number = 48
+export const maxBuckets: number = 24
+export const maxPastBuckets: number = 48
 export const maxPastSeconds: number = 7 * 86_400
 /** Seconds. Older harm opens no alarm, although it may add to newer harm. */
 export const maxHarmAge: number = 3_600
@@ -132,7 +132,7 @@ export function shareOf({ requests, failed }: Sample): number {
 }
 
 /** Of stretches that follow each other, or of several subjects at the same time. */
-export function sumStretches(all: readonly Stretch[]): Stretch {
+export function sumBuckets(all: readonly TimeBucket[]): TimeBucket {
   const age: number = all.reduce((least, each) => Math.min(least, each.age), all[0]?.age ?? 0)
   const begin: number = all.reduce((max, each) => Math.max(max, each.age + each.seconds), age)
   return {
@@ -152,7 +152,7 @@ export function roundSeconds(seconds: number): number {
 }
 
 export function findFrequent(
-  all: readonly Pick<Stretch, 'failure' | 'failed'>[],
+  all: readonly Pick<TimeBucket, 'failure' | 'failed'>[],
 ): RequestFailure | undefined {
   const counts: { readonly failure: RequestFailure; failed: number }[] = []
   for (const { failure, failed } of all) {
@@ -164,8 +164,8 @@ export function findFrequent(
   return counts.sort((one, other) => other.failed - one.failed)[0]?.failure
 }
 
-function findMiddle(all: readonly Stretch[]): number | undefined {
-  const timed: Stretch[] = all.filter(({ ms, requests }) => ms !== undefined && requests > 0)
+function findMiddle(all: readonly TimeBucket[]): number | undefined {
+  const timed: TimeBucket[] = all.filter(({ ms, requests }) => ms !== undefined && requests > 0)
   let left: number = timed.reduce((sum, each) => sum + each.requests, 0) / 2
   for (const { ms, requests } of timed.toSorted((one, other) => Number(one.ms) - Number(other.ms))) {
     left -= requests
@@ -175,12 +175,12 @@ function findMiddle(all: readonly Stretch[]): number | undefined {
 }
 
 /** About the last minute. It ends at a gap, so its seconds give a rate. */
-export function sumPresent({ stretches }: Pick<Traffic, 'stretches'>, seconds = presentSeconds): Stretch {
+export function sumPresent({ stretches }: Pick<Traffic, 'stretches'>, seconds = presentSeconds): TimeBucket {
   const end: number = stretches.findIndex(({ age }, at) => {
-    const newer: Stretch | undefined = stretches[at - 1]
+    const newer: TimeBucket | undefined = stretches[at - 1]
     return newer !== undefined && (age >= seconds || age > newer.age + newer.seconds + 1.5)
   })
-  return sumStretches(end < 0 ? stretches : stretches.slice(0, end))
+  return sumBuckets(end < 0 ? stretches : stretches.slice(0, end))
 }
 
 /** The number of the newest stretches that have hardly any of the usual requests. */
@@ -197,7 +197,7 @@ export const borders: readonly number[] = [
 ]
 
 /** Returns the part between two ages. Its numbers have fractions. */
-export function cutStretch(whole: Stretch, end: number, begin: number): Stretch | [] {
+export function cutBucket(whole: TimeBucket, end: number, begin: number): TimeBucket | [] {
   const age: number = Math.max(whole.age, end)
   const seconds: number = Math.min(whole.age + whole.seconds, begin) - age
   const part: number = seconds / whole.seconds

@@ -1,18 +1,18 @@
 /** Gives failures and slow answers the same form, so that one test judges both. */
 import {
   courseSeconds,
-  type PastStretch,
+  type PastBucket,
   roundSeconds,
   type Sample,
-  type Stretch,
   shareOf,
   slowMs,
+  type TimeBucket,
   type Traffic,
   type Visitors,
 } from './traffic.ts'
 
 /** A Window reaches from the newest request backwards. `failed` counts the harmed requests, also if they were only slow. */
-export interface Window extends Stretch {
+export interface Window extends TimeBucket {
   readonly visitors?: Visitors | undefined
 }
 
@@ -20,7 +20,7 @@ export interface Window extends Stretch {
 const maxPause = { seconds: 30, requests: 10 }
 
 /** @param minMs if given, a request is harmed if it takes so long, and not if it fails */
-export function selectHarm(all: readonly PastStretch[], minMs: number | undefined): readonly Window[] {
+export function selectHarm(all: readonly PastBucket[], minMs: number | undefined): readonly Window[] {
   if (minMs === undefined) return all
   if (!countsWaits(all, minMs))
     return all.flatMap(({ age, seconds, requests, ms }) =>
@@ -39,7 +39,7 @@ export function selectHarm(all: readonly PastStretch[], minMs: number | undefine
 }
 
 /** Only a log counts the slow answers. Other sources have one time for all requests of a stretch. */
-export function countsWaits(all: readonly PastStretch[], minMs: number): boolean {
+export function countsWaits(all: readonly PastBucket[], minMs: number): boolean {
   return minMs >= slowMs && all.some(({ waiting }) => waiting)
 }
 
@@ -82,13 +82,13 @@ export function rateHarm(window: Window): number {
 }
 
 /** Over hours, scanners leave many failed connections. So their past only ends an alarm. */
-export function selectPast({ source, past, stretches }: Traffic): readonly PastStretch[] {
+export function selectPast({ source, past, stretches }: Traffic): readonly PastBucket[] {
   return source === 'connections' ? stretches : (past ?? stretches)
 }
 
 /** Returns how long the newest fault has lasted, and its longest pause. */
 export function measureCourse(
-  all: readonly Stretch[],
+  all: readonly TimeBucket[],
   fault: Sample,
 ): { readonly lasted: number; readonly pause: number } {
   const harmed: number[] = all.flatMap((each, at) => (shareOf(each) > shareOf(fault) / 3 ? at : []))
@@ -99,7 +99,7 @@ export function measureCourse(
     isStray(harmed[0], harmed[1]) ? 1 : 0,
     isStray(harmed.at(-1), harmed.at(-2)) ? -1 : undefined,
   )
-  const newest: Stretch | undefined = all[places[0] ?? -1]
+  const newest: TimeBucket | undefined = all[places[0] ?? -1]
   let lasted: number = 0
   let pause: number = 0
   for (const [number, at] of places.slice(1).entries()) {

@@ -50,7 +50,7 @@ const logLines: Shape = {
   'started?': 'number',
   lines: [{ text: 'string', time: 'number' }],
 }
-const stretch: Shape = {
+const bucket: Shape = {
   age: 'amount',
   seconds: 'amount',
   requests: 'amount',
@@ -60,10 +60,7 @@ const stretch: Shape = {
 const traffic: Shape = {
   time: 'number',
   subjects: [
-    [
-      'string',
-      { stretches: [stretch], 'past?': [stretch], 'usual?': { 'share?': 'amount', 'ms?': 'amount' } },
-    ],
+    ['string', { stretches: [bucket], 'past?': [bucket], 'usual?': { 'share?': 'amount', 'ms?': 'amount' } }],
   ],
 }
 

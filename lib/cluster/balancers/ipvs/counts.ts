@@ -1,5 +1,5 @@
 /** The list of connections is also a log of the last minute: it shows when each one has ended, and which got no answer. */
-import { keyOfServer, type Stretch } from '@lvs/checks/balancers'
+import { keyOfServer, type TimeBucket } from '@lvs/checks/balancers'
 import type { Entry, PoolEntries } from './entries.ts'
 
 /** A client answers a SYN-ACK at once. After so many seconds it has not got one. */
@@ -12,7 +12,7 @@ export const ownConnections: number = 4
  * The stretches of each real server. An idle virtual server has none.
  * @param isWhole a sample rarely contains a client twice
  */
-export function countConnections(pools: readonly PoolEntries[], isWhole: boolean): Map<string, Stretch[]> {
+export function countConnections(pools: readonly PoolEntries[], isWhole: boolean): Map<string, TimeBucket[]> {
   const counted = pools.flatMap(({ key, isPinned, reach, servers }) => {
     const answered: Entry[] = servers.flatMap(({ entries }) => entries.filter(each => !isUnanswered(each)))
     if (answered.filter(({ age }) => age < reach).length <= ownConnections * servers.length) return []
@@ -21,11 +21,11 @@ export function countConnections(pools: readonly PoolEntries[], isWhole: boolean
     const clients = new Set(hasUnanswered ? answered.map(({ client }) => client) : [])
     const isClient = ({ client }: Entry): boolean => clients.has(client) || !(isWhole || isPinned)
     const ages: number[] = hasUnanswered ? listBorders(reach) : [0, reach]
-    return servers.map(({ endpoint, entries }): [string, Stretch[]] => {
+    return servers.map(({ endpoint, entries }): [string, TimeBucket[]] => {
       const unanswered: Entry[] = entries.filter(each => isUnanswered(each) && isClient(each))
       const own: Entry[] = entries.filter(each => !isUnanswered(each))
       const lost: Entry[] = isPinned ? keepNewestOfEachClient(unanswered) : unanswered
-      return [keyOfServer(key, endpoint), listStretches(own, lost, ages)]
+      return [keyOfServer(key, endpoint), listBuckets(own, lost, ages)]
     })
   })
   return new Map(counted)
@@ -44,19 +44,19 @@ function keepNewestOfEachClient(entries: readonly Entry[]): Entry[] {
   return [...new Map(oldestFirst.map(each => [each.client, each])).values()]
 }
 
-export function listStretches(
+export function listBuckets(
   answered: readonly Entry[],
   unanswered: readonly Entry[],
   ages: readonly number[],
-): Stretch[] {
-  return ages.slice(1).flatMap((begin, at): Stretch | [] => {
+): TimeBucket[] {
+  return ages.slice(1).flatMap((begin, at): TimeBucket | [] => {
     const age: number = ages[at] ?? 0
     const count = (all: readonly Entry[]): number =>
       all.filter(each => each.age >= age && each.age < begin).length
     const failed: number = count(unanswered)
     // These may still get an answer. Without them, the others would look like the end of a fault.
     if (failed > 0 && age < patience) return []
-    const failure: Stretch['failure'] = failed > 0 ? { kind: 'no connection' } : undefined
+    const failure: TimeBucket['failure'] = failed > 0 ? { kind: 'no connection' } : undefined
     return { age, seconds: begin - age, requests: count(answered) + failed, failed, failure }
   })
 }

@@ -5,11 +5,11 @@
 import {
   keyOfServer,
   maxRunIntervalSeconds,
-  type Stretch,
   shareOf,
-  sumStretches,
+  sumBuckets,
+  type TimeBucket,
 } from '@lvs/checks/balancers'
-import { isUnanswered, listBorders, listStretches } from './counts.ts'
+import { isUnanswered, listBorders, listBuckets } from './counts.ts'
 import type { Entry, PoolEntries } from './entries.ts'
 
 /** The answered connections per second of a virtual server, and when a look has last confirmed them. */
@@ -28,34 +28,34 @@ export function findCutOff(
   stored: readonly UsualRate[] | undefined,
   now: number,
   oneIn: number = 1,
-): { readonly stretches: Map<string, Stretch[]>; readonly rates: UsualRate[] } {
+): { readonly stretches: Map<string, TimeBucket[]>; readonly rates: UsualRate[] } {
   const isRecent = (each: UsualRate): boolean => now - each?.[2] < maxRunIntervalSeconds * 1000
   const known = new Map((Array.isArray(stored) ? stored : []).filter(isRecent).map(each => [each[0], each]))
-  const stretches = new Map<string, Stretch[]>()
+  const buckets = new Map<string, TimeBucket[]>()
   const rates = pools.flatMap(({ key, reach, servers }): [UsualRate] | [] => {
     const all: Entry[] = servers.flatMap(({ entries }) => entries)
-    const course: Stretch[] = listCourse(all, reach)
+    const course: TimeBucket[] = listCourse(all, reach)
     const [, earlier] = known.get(key) ?? []
     const { size: clients } = new Set(all.filter(isUnanswered).map(({ client }) => client))
     const lost: number | undefined =
       clients < min.clients ? undefined : findLostRate(course, earlier && earlier / oneIn)
     for (const { endpoint, entries } of lost === undefined ? [] : servers)
-      stretches.set(keyOfServer(key, endpoint), listCourse(entries, reach))
+      buckets.set(keyOfServer(key, endpoint), listCourse(entries, reach))
     const rate: number | undefined = lost ?? findCalmRate(course)
     return rate === undefined ? [] : [[key, rate * oneIn, now]]
   })
-  return { stretches, rates }
+  return { stretches: buckets, rates }
 }
 
-function listCourse(entries: readonly Entry[], reach: number): Stretch[] {
+function listCourse(entries: readonly Entry[], reach: number): TimeBucket[] {
   const answered: Entry[] = entries.filter(each => !isUnanswered(each))
-  return listStretches(answered, entries.filter(isUnanswered), listBorders(reach))
+  return listBuckets(answered, entries.filter(isUnanswered), listBorders(reach))
 }
 
 /** The rate of the clients before they were cut off. undefined if they are not. */
-function findLostRate(course: readonly Stretch[], remembered: number | undefined): number | undefined {
+function findLostRate(course: readonly TimeBucket[], remembered: number | undefined): number | undefined {
   return course.flatMap((_, at) => {
-    const since: Stretch = sumStretches(course.slice(0, at + 1))
+    const since: TimeBucket = sumBuckets(course.slice(0, at + 1))
     const { requests, failed, seconds } = since
     const usual: number | undefined = remembered ?? findCalmRate(course.slice(at + 1))
     if (usual === undefined || failed < min.connections || shareOf(since) < shares.cutOff) return []
@@ -64,8 +64,8 @@ function findLostRate(course: readonly Stretch[], remembered: number | undefined
   })[0]
 }
 
-function findCalmRate(course: readonly Stretch[]): number | undefined {
-  const sum: Stretch = sumStretches(course)
+function findCalmRate(course: readonly TimeBucket[]): number | undefined {
+  const sum: TimeBucket = sumBuckets(course)
   const answered: number = sum.requests - sum.failed
   const isBusy: boolean = answered >= Math.max(2 * min.connections, min.perSecond * sum.seconds)
   return isBusy && shareOf(sum) < shares.calm ? answered / sum.seconds : undefined

@@ -2,7 +2,14 @@
  * How long the connections of each real server last, and how they end. Keep-alive and websockets last long too, and
  * many clients end with a reset. So only a difference between siblings is worth a measurement.
  */
-import { diverge, keyOfServer, minFailures, roundSeconds, type Stretch, slowMs } from '@lvs/checks/balancers'
+import {
+  diverge,
+  keyOfServer,
+  minFailures,
+  roundSeconds,
+  slowMs,
+  type TimeBucket,
+} from '@lvs/checks/balancers'
 import { type Entry, hasEnded, type PoolEntries, type ServerEntries } from './entries.ts'
 
 /** One reading of the list. They are about a second apart. */
@@ -71,7 +78,7 @@ export function isSuspicious({ servers, isPinned }: PoolEntries): boolean {
 export function compareLifetimes(
   glimpses: readonly Glimpse[],
   isKnown: boolean,
-): ReadonlyMap<string, Stretch[]> | 'alike' | undefined {
+): ReadonlyMap<string, TimeBucket[]> | 'alike' | undefined {
   const last: Glimpse | undefined = glimpses.at(-1)
   if (last === undefined) return undefined
   const { key, servers, isPinned } = last.pool
@@ -82,7 +89,7 @@ export function compareLifetimes(
   const needed: number = isKnown ? evidence.ofKnown : evidence.ofNew
   const [slow, resetting] = [findOdd(all, 'long', needed), findOdd(all, 'reset', needed)]
   if (slow.size + resetting.size === 0) return all.every(isPlain) ? 'alike' : undefined
-  const describe = (server: ServerFates): Stretch => {
+  const describe = (server: ServerFates): TimeBucket => {
     const decided: Fate[] = selectDecided(server.fates)
     const failed: number = resetting.has(server) ? count(decided, 'reset') : 0
     return {

@@ -4,7 +4,7 @@ import {
   continueTraffic,
   minFailures,
   recallTraffic,
-  type Stretch,
+  type TimeBucket,
   type Traffic,
 } from '@lvs/checks/balancers'
 import { type Connection, findTimes, type TableService } from '@lvs/checks/parsers'
@@ -41,9 +41,9 @@ export async function followConnections(
   const { services, connections, time, oneIn } = list
   const pools: PoolEntries[] = sortEntries(services, connections)
   if (pools.length === 0) return []
-  const stretches = countConnections(pools, oneIn === undefined)
+  const buckets = countConnections(pools, oneIn === undefined)
   const memory = await recallTraffic('ipvs', probes, deadline)
-  const counted = await continueTraffic(memory, { source: 'connections', time, stretches })
+  const counted = await continueTraffic(memory, { source: 'connections', time, stretches: buckets })
   const scaled = [...counted, ...(await followHandshakes(pools, list, probes, deadline))].map(
     ([key, each]): [string, Traffic] => [
       key,
@@ -89,7 +89,7 @@ async function followLifetimes(
   const watched = new Map<string, Glimpse[]>(
     pools.filter(each => known.has(each.key) || isSuspicious(each)).map(({ key }) => [key, []]),
   )
-  const stretches = new Map<string, Stretch[]>()
+  const buckets = new Map<string, TimeBucket[]>()
   const began: number = deadline.elapsed()
   for (let at = 0; at < maxReadings && watched.size > 0 && remaining(deadline) > interval + reserve; at++) {
     if (at > 0) await pause(interval, deadline)
@@ -102,9 +102,9 @@ async function followLifetimes(
       const found = glimpses && compareLifetimes(glimpses, known.has(pool.key))
       if (found === undefined) continue
       watched.delete(pool.key)
-      if (found !== 'alike') for (const [key, own] of found) stretches.set(key, own)
+      if (found !== 'alike') for (const [key, own] of found) buckets.set(key, own)
     }
   }
-  if (known.size + stretches.size === 0) return new Map()
-  return continueTraffic(memory, { source: 'lifetimes', time: deadline.today(), stretches })
+  if (known.size + buckets.size === 0) return new Map()
+  return continueTraffic(memory, { source: 'lifetimes', time: deadline.today(), stretches: buckets })
 }

@@ -62,8 +62,8 @@ async function mayHaveProxy(probes: Probes): Promise<boolean> {
 
 /** Whatever has failed behind its proxy, it is the real server that answers with this status. */
 function seeFromOutside(traffic: Traffic): Traffic {
-  const stretches = traffic.stretches.map(each =>
+  const buckets = traffic.stretches.map(each =>
     each.failure ? { ...each, failure: { ...each.failure, kind: 'status' as const } } : each,
   )
-  return { ...traffic, stretches }
+  return { ...traffic, stretches: buckets }
 }

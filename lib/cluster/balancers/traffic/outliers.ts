@@ -5,14 +5,14 @@ import {
   findHarm,
   type Harm,
   joinTraffic,
-  type PastStretch,
+  type PastBucket,
   type Server,
-  type Stretch,
   selectPast,
   shareOf,
   slowMs,
+  sumBuckets,
   sumPresent,
-  sumStretches,
+  type TimeBucket,
   type Traffic,
   usualLimit,
   type Window,
@@ -33,7 +33,7 @@ export function compareFailures(
   const find = ({ traffic, since }: Member, share?: number): Harm | undefined =>
     findHarm(traffic, { limit, share, since })
   const { suspects, others, harm, siblings } = splitMembers(members, find)
-  const rest: Stretch = sumStretches(siblings.map(({ seen }) => seen))
+  const rest: TimeBucket = sumBuckets(siblings.map(({ seen }) => seen))
   // Siblings with few requests may fail as often.
   const share: number = (factors.failed * (rest.failed + 0.5)) / (rest.requests + 1)
   const outliers = suspects.flatMap(each => {
@@ -80,7 +80,7 @@ export function compareTimes(members: readonly Member[], whole: Traffic): Verdic
   const find = ({ traffic, since }: Member, minMs: number = least, share?: number): Harm | undefined =>
     findHarm(traffic, { limit: usualLimit, share, since, slow: { minMs, minRequests: enough } })
   const { suspects, siblings } = splitMembers(members, find)
-  const { ms, requests, late = 0 } = sumStretches(siblings.map(({ seen }) => seen))
+  const { ms, requests, late = 0 } = sumBuckets(siblings.map(({ seen }) => seen))
   if (ms === undefined || requests < enough) return undefined
   const minMs: number = source === 'log' ? least + ms : Math.max(least, factors.slow * ms)
   // Some pages are slow on each server, and one server may get several of them in a row.
@@ -105,7 +105,7 @@ interface Split {
   readonly suspects: readonly Member[]
   readonly others: readonly Member[]
   /** The sum of the suspects. */
-  readonly harm: Stretch
+  readonly harm: TimeBucket
   /** The others, within the same time. */
   readonly siblings: readonly Witness[]
 }
@@ -115,7 +115,7 @@ function splitMembers(members: readonly Member[], find: (member: Member) => Harm
   const { suspects = [], others = [] } = Object.groupBy(members, each =>
     harms.get(each) ? 'suspects' : 'others',
   )
-  const harm: Stretch = sumStretches(suspects.flatMap(each => harms.get(each) ?? []))
+  const harm: TimeBucket = sumBuckets(suspects.flatMap(each => harms.get(each) ?? []))
   const siblings = others.map(({ server, traffic }) => ({
     server,
     seen: sumSibling(traffic, harm.age + harm.seconds),
@@ -140,9 +140,9 @@ function describeOutliers(
   siblings: readonly Witness[],
 ): Verdict | undefined {
   if (outliers.length === 0) return undefined
-  const own: Stretch = sumStretches(outliers.map(({ seen }) => seen))
-  const sumWhole = (parts: readonly Stretch[]): Window => {
-    const sum: Stretch = sumStretches(parts)
+  const own: TimeBucket = sumBuckets(outliers.map(({ seen }) => seen))
+  const sumWhole = (parts: readonly TimeBucket[]): Window => {
+    const sum: TimeBucket = sumBuckets(parts)
     const all: Window = sumRecent(whole, sum.age + sum.seconds - 0.5)
     return shareOf(all) > 0 || kind === 'slow' ? all : sum
   }
@@ -159,9 +159,9 @@ function describeOutliers(
 
 /** Sums the failures of the last so many seconds. */
 export function sumRecent(traffic: Traffic, seconds: number): Window {
-  const past: readonly PastStretch[] = selectPast(traffic)
+  const past: readonly PastBucket[] = selectPast(traffic)
   if (past === traffic.stretches) return sumPresent(traffic, seconds)
   // The stretch of a single line has no length.
-  const own: PastStretch[] = past.filter(each => each.age < seconds + (each.visitors ? 1 : 0))
-  return { ...sumStretches(own), visitors: own.at(-1)?.visitors }
+  const own: PastBucket[] = past.filter(each => each.age < seconds + (each.visitors ? 1 : 0))
+  return { ...sumBuckets(own), visitors: own.at(-1)?.visitors }
 }

@@ -1,6 +1,6 @@
 /** Selects the traffic of one source, of one server, or a share of it. */
 
-import type { Stretch, Traffic, TrafficSource } from '@lvs/checks/balancers'
+import type { TimeBucket, Traffic, TrafficSource } from '@lvs/checks/balancers'
 
 /** The traffic of a real server in one virtual server. */
 export interface ServerTraffic {
@@ -19,12 +19,12 @@ export function listByServer(all: Iterable<readonly [key: string, Traffic]>): Se
 }
 
 export function scaleTraffic(traffic: Traffic, factor: number): Traffic {
-  const stretches: Stretch[] = traffic.stretches.map(each => ({
+  const buckets: TimeBucket[] = traffic.stretches.map(each => ({
     ...each,
     requests: Math.round(each.requests * factor),
     failed: Math.round(each.failed * factor),
   }))
-  return { ...traffic, stretches }
+  return { ...traffic, stretches: buckets }
 }
 
 /** The source that shows most about the requests. */

@@ -1,9 +1,9 @@
 /** What the judge of traffic finds, and how clear a comparison must be for that. */
 
-import type { Harm, Server, Stretch, TrafficSource } from '@lvs/checks/balancers'
+import type { Harm, Server, TimeBucket, TrafficSource } from '@lvs/checks/balancers'
 
 /** A server, and what its clients have got. */
-export interface Witness<Seen extends Stretch = Stretch> {
+export interface Witness<Seen extends TimeBucket = TimeBucket> {
   readonly server: Server
   readonly seen: Seen
 }

@@ -11,10 +11,10 @@ import {
   type Pool,
   presentSeconds,
   type Server,
-  type Stretch,
   shareOf,
+  sumBuckets,
   sumPresent,
-  sumStretches,
+  type TimeBucket,
   type Traffic,
   usualLimit,
   type Website,
@@ -64,7 +64,7 @@ function rateTraffic(
   maxWindow: number,
 ): Pick<Entry, 'result' | 'reason'> {
   const { source, rejected, stretches } = traffic
-  const present: Stretch = sumPresent(traffic)
+  const present: TimeBucket = sumPresent(traffic)
   if (present.age >= presentSeconds) return { result: 'unknown', reason: 'expired' }
   if (present.requests > ownRequests && isFailing(present)) return { result: 'fails' }
   if (
@@ -84,12 +84,12 @@ function rateTraffic(
   return age > (context.loadAge ?? age) ? { result: 'unknown', reason: 'expired' } : { result: 'works' }
 }
 
-export function isFailing(stretch: Stretch): boolean {
-  return stretch.failed >= minFailures && shareOf(stretch) >= usualLimit
+export function isFailing(bucket: TimeBucket): boolean {
+  return bucket.failed >= minFailures && shareOf(bucket) >= usualLimit
 }
 
 /** Sums the last minute, up to its last requests. */
-function sumBusy(traffic: Traffic): Stretch {
+function sumBusy(traffic: Traffic): TimeBucket {
   return sumPresent({ stretches: traffic.stretches.slice(countIdle(traffic)) })
 }
 
@@ -98,7 +98,7 @@ export function measureSilence(all: readonly Traffic[]): number {
   const busy = unique(all).filter(
     each => each.source !== 'connections' && sumPresent(each).requests > ownRequests,
   )
-  const { age, requests, seconds } = sumStretches(busy.map(sumBusy))
+  const { age, requests, seconds } = sumBuckets(busy.map(sumBusy))
   return age >= minSilence && age < presentSeconds && (requests * age) / seconds >= minMissing ? age : 0
 }
 

@@ -3,9 +3,9 @@
 import {
   nameWebsites,
   ownRequests,
-  type Stretch,
+  sumBuckets,
   sumPresent,
-  sumStretches,
+  type TimeBucket,
   usualLimit,
 } from '@lvs/checks/balancers'
 import { sumOf, unique } from '@lvs/checks/core'
@@ -83,7 +83,7 @@ function describeSilence({ seconds, names }: Silence): string {
 }
 
 /** These may be scanners, or a fault that the checks cannot prove. */
-function describeRejected(all: readonly Seen[], { requests }: Stretch): string[] {
+function describeRejected(all: readonly Seen[], { requests }: TimeBucket): string[] {
   const weigh = ({ traffic }: Seen): number => (traffic.rejected?.share ?? 0) * sumPresent(traffic).requests
   const [most] = [...Map.groupBy(all, ({ traffic }) => traffic.rejected?.code)]
     .map(([code, own]) => ({ code, share: sumOf(own, weigh) / requests }))
@@ -96,11 +96,11 @@ function describeRejected(all: readonly Seen[], { requests }: Stretch): string[]
     : []
 }
 
-function sum(all: readonly Seen[]): Stretch {
-  return sumStretches(all.map(({ traffic }) => sumPresent(traffic)))
+function sum(all: readonly Seen[]): TimeBucket {
+  return sumBuckets(all.map(({ traffic }) => sumPresent(traffic)))
 }
 
-function describeRequests(whole: Stretch, all: readonly Seen[]): string[] {
+function describeRequests(whole: TimeBucket, all: readonly Seen[]): string[] {
   const { requests, failed, seconds } = whole
   const amount: string = `${formatCount(requests)} ${plural(requests, 'request', 'requests')} ${describeWindow(seconds)}`
   const rejected: string[] = describeRejected(all, whole)

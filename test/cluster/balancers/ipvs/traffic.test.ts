@@ -112,8 +112,8 @@ test('a healthy look does not wait, and sends one stretch for each server', asyn
   const director: Director = makeDirector(() => false)
   await director.lookAfter(100)
   expect(director.waited).toBe(0)
-  const stretches = director.sent.flatMap(({ traffic }) => traffic.flatMap(each => each.stretches))
-  expect(stretches.map(({ requests, seconds }) => Math.round(requests / seconds))).toEqual([4, 4])
+  const buckets = director.sent.flatMap(({ traffic }) => traffic.flatMap(each => each.stretches))
+  expect(buckets.map(({ requests, seconds }) => Math.round(requests / seconds))).toEqual([4, 4])
 })
 
 test('an idle director and a standby send nothing', async () => {

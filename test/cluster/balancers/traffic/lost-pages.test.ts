@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { parseNginxFile, readNginxConfig } from '../../../../lib/checks/balancers/nginx/config.ts'
 import { addTraffic } from '../../../../lib/checks/balancers/nginx/logs/traffic.ts'
 import type { RunningProxy } from '../../../../lib/checks/balancers/proxy/proxy.ts'
-import { type Stretch, sumPresent } from '../../../../lib/checks/balancers/traffic/traffic.ts'
+import { sumPresent, type TimeBucket } from '../../../../lib/checks/balancers/traffic/traffic.ts'
 import { failure, success } from '../../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../../lib/checks/probe/probes.ts'
 import { makeManualDeadline } from '../../../support/deadline.ts'
@@ -48,8 +48,8 @@ class Nginx {
   }
 
   /** Returns the last minute of the shop at each look, or else that of the whole log. */
-  async play(looks: number, visit: Visit, { visits = 30, pause = 2 } = {}): Promise<Stretch[]> {
-    const all: Stretch[] = []
+  async play(looks: number, visit: Visit, { visits = 30, pause = 2 } = {}): Promise<TimeBucket[]> {
+    const all: TimeBucket[] = []
     while (all.length < looks) {
       for (let left = visits; left > 0; left--) {
         const number: number = this.#visits++
@@ -75,7 +75,7 @@ class Nginx {
     this.#lines = [...this.#lines.slice(-1_000), line]
   }
 
-  async #look(): Promise<Stretch> {
+  async #look(): Promise<TimeBucket> {
     const format = `$remote_addr $msec "$request" $status "$http_user_agent"${this.#hasHost ? ' $host $upstream_addr' : ''}`
     const config = readNginxConfig(
       parseNginxFile(`http { log_format own '${format}'; access_log /a.log own; ${this.#file} }`) ?? [],
@@ -99,12 +99,12 @@ class Nginx {
     const { pools, traffic = [] } = await addTraffic(request, ({ address }) => address, [], probes, deadline)
     const [shop, whole] = [pools.find(({ name }) => name === 'shop')?.traffic, traffic].map(each =>
       sumPresent(each?.[0] ?? { stretches: [] }),
-    ) as [Stretch, Stretch]
+    ) as [TimeBucket, TimeBucket]
     return shop.failed > 0 ? shop : whole
   }
 }
 
-const spell = (looks: readonly Stretch[]): string =>
+const spell = (looks: readonly TimeBucket[]): string =>
   looks.map(({ failed }) => (failed > 0 ? 'x' : '.')).join('')
 
 describe.each<[string, (number: number) => string]>([
@@ -122,9 +122,9 @@ describe.each<[string, (number: number) => string]>([
     const nginx = new Nginx()
     await nginx.play(2, visit())
     nginx.reload(file)
-    const day: Stretch[] = await nginx.play(7, visit(change))
+    const day: TimeBucket[] = await nginx.play(7, visit(change))
     nginx.reload(file)
-    const night: Stretch[] = await nginx.play(20, visit(change), { visits: 1, pause: 900 })
+    const night: TimeBucket[] = await nginx.play(20, visit(change), { visits: 1, pause: 900 })
     nginx.reload(both)
     expect(spell([...day, ...night, ...(await nginx.play(2, visit()))])).toBe(`${'x'.repeat(27)}..`)
     expect(day.at(-1)).toMatchObject({ requests: 30, failed: 30, failure: { isMisrouted: true } })

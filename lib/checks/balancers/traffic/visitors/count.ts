@@ -3,7 +3,7 @@
 import {
   borders,
   findFrequent,
-  type PastStretch,
+  type PastBucket,
   roundSeconds,
   type Sample,
   usualLimit,
@@ -138,7 +138,7 @@ function toSample(harm: number, weight: number, variance: number): Sample {
 }
 
 /** @param visits the newest first */
-export function countVisits(visits: readonly Visit[], context: CountContext, now: number): PastStretch[] {
+export function countVisits(visits: readonly Visit[], context: CountContext, now: number): PastBucket[] {
   const slots: Visit[][] = [...splitIntoSlots(visits, now, time => findBorder(time, now))]
   const ofFailures = new Tally('failed', slots, context)
   const ofWaits = new Tally('slow', slots, context)
@@ -166,7 +166,7 @@ function findBorder(time: number, now: number): number | undefined {
   return age && now - 1000 * age + 1
 }
 
-function sumVisits(own: readonly Visit[], now: number): PastStretch {
+function sumVisits(own: readonly Visit[], now: number): PastBucket {
   const newest: number = Math.min(now, own[0]?.time ?? now)
   const timed: Visit[] = own.filter(isTimed).sort((one, other) => other.ms - one.ms)
   const late: number = countRequests(timed.filter(({ outcome }) => outcome === 'slow'))

@@ -6,7 +6,7 @@ import { keyOfAll, poolOf } from '../memory.ts'
 import { countHarms, findLastBreak, type HarmedPage, matchBroken } from '../pages/broken.ts'
 import { type KnownPage, namePage, type Page } from '../pages/page.ts'
 import { shareResults } from '../share-results.ts'
-import { courseSeconds, maxHarmAge, type PastStretch, slowMs } from '../traffic.ts'
+import { courseSeconds, maxHarmAge, type PastBucket, slowMs } from '../traffic.ts'
 import { countVisits } from './count.ts'
 import {
   addMinutes,
@@ -37,7 +37,7 @@ export interface RatedLog {
 }
 
 /** Returns the past of each subject of `since`. */
-export async function followVisitors(log: RatedLog, now: number): Promise<Map<string, PastStretch[]>> {
+export async function followVisitors(log: RatedLog, now: number): Promise<Map<string, PastBucket[]>> {
   const { earlier, requests, slow, since, hasOwn } = log
   // The lines replace the visits of their time, because a later line may change what they mean.
   const older: Visit[] = earlier.visits.filter(

@@ -5,12 +5,12 @@ import { type ConfigFiles, listFiles } from '../sources.ts'
 import { expand } from '../syntax/expand.ts'
 import { columnOf } from '../syntax/text-line.ts'
 import { findForeignPart, findSecretLines } from './secret-lines.ts'
-import { hidden, maskSecrets, type Stretch } from './secrets.ts'
+import { hidden, maskSecrets, type TextRange } from './secrets.ts'
 
 /** A line of a file, as bytes. */
 export interface Line {
   readonly text: string
-  readonly secret: Stretch | undefined
+  readonly secret: TextRange | undefined
   /** Its parts that may be secret, as written and as keepalived reads them. */
   readonly secrets: readonly string[]
   /** All its other parts. */
@@ -101,7 +101,7 @@ function remember<T>(make: (key: string) => T): (key: string) => T {
 const maxLength = 4096
 
 /** The secret of a line, and the rest. */
-function split(text: string, secret: Stretch | undefined): string[] {
+function split(text: string, secret: TextRange | undefined): string[] {
   if (secret === undefined) return ['', text.slice(0, maxLength)]
   const own: string = text.slice(secret.start, secret.end)
   // In `auth_passSECRET`, a sentence quotes the keyword and the secret as one word.

@@ -1,7 +1,7 @@
 import { decodeBytes } from '#core/bytes.ts'
 import type { Mark } from '#core/mark.ts'
 import { guessKeyword, looksLikeKeyword, withoutAccents } from './known-words.ts'
-import { findSecret, type Stretch } from './secrets.ts'
+import { findSecret, type TextRange } from './secrets.ts'
 
 /** What the lines before say about a line: it is in a block with secrets, or it continues a secret. */
 type Context = 'block' | 'continued'
@@ -12,7 +12,7 @@ const plain =
   /^(?:active_key\s+\d{1,3}|time_window\s+\d{1,3}|mode\s+(?:enforce|permissive|receive-only)|anti_replay\s+(?:time|monotonic)|key\s+\d{1,3}\s+"?file:\S+)$/
 
 /** Makes a function that finds the secret in one of these lines, by its index. */
-export function findSecretLines(lines: readonly string[]): (at: number) => Stretch | undefined {
+export function findSecretLines(lines: readonly string[]): (at: number) => TextRange | undefined {
   let contexts: ReadonlyMap<number, Context> | undefined
   return at => {
     contexts ??= listContexts(lines)
@@ -36,7 +36,7 @@ const keywordForm =
 const gluedKeyword = /^([\w.-]+)(?:[:=;,\x80-\xff]+|$)/
 
 /** A line with an unknown keyword may come from anywhere. Only a word like a keyword and plain values are shown. */
-export function findForeignPart(line: string, { column, length }: Mark): Stretch | undefined {
+export function findForeignPart(line: string, { column, length }: Mark): TextRange | undefined {
   // A mark ends with the first byte of its last character.
   const marked: number = column - 1 + length
   const end: number = marked + line.slice(marked, marked + 3).search(/[^\x80-\xbf]|$/)

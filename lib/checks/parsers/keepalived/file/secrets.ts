@@ -2,7 +2,7 @@
 export const hidden = '********'
 
 /** A part of a line, by its offsets. */
-export interface Stretch {
+export interface TextRange {
   readonly start: number
   readonly end: number
 }
@@ -45,7 +45,7 @@ const account = /^([ \t]*(?:notify|quorum_)\w*[ \t]+"[^"]*")(?:[ \t]+[a-z_][a-z\
  * blanks, braces and comment characters.
  * @param from the lines before show that a secret begins here at the latest
  */
-export function findSecret(line: string, from = maxLength): Stretch | undefined {
+export function findSecret(line: string, from = maxLength): TextRange | undefined {
   const head = line.slice(0, maxLength).replace(pastedSpace, found => ' '.repeat(found.length))
   let start = Math.min(from, line.length)
   for (const pattern of beforeSecrets) {

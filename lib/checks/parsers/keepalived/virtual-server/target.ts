@@ -100,7 +100,7 @@ export interface ServiceSpan {
   readonly last: bigint
 }
 
-export function stretchOf(target: Target, protocol: string): ServiceSpan {
+export function serviceSpanOf(target: Target, protocol: string): ServiceSpan {
   if (target.kind === 'fwmark') {
     const mark = BigInt(target.fwmark)
     return { line: `fwmark ${target.family}`, first: mark, last: mark }

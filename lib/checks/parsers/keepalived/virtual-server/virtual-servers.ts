@@ -10,7 +10,7 @@ import type { Statement, Tree } from '../tree.ts'
 import type { CheckerWorld, VirtualServerDraft } from './draft.ts'
 import { finishVirtualServer } from './finish.ts'
 import { reportDoubts } from './lint.ts'
-import { findTargets, isByMark, type MarkPool, stretchOf } from './target.ts'
+import { findTargets, isByMark, type MarkPool, serviceSpanOf } from './target.ts'
 
 export interface VirtualServers {
   /** The virtual servers that keepalived adds to the kernel, in the order of their blocks. Duplicates are merged. */
@@ -178,7 +178,7 @@ function mergeDuplicates(all: readonly VirtualServer[], report: Report): readonl
 
 function keyOf({ targets, protocol }: VirtualServer): string {
   return targets
-    .map(target => stretchOf(target, protocol))
+    .map(target => serviceSpanOf(target, protocol))
     .map(({ line, first, last }) => `${line} ${first} ${last}`)
     .join('\n')
 }
@@ -187,7 +187,7 @@ function keyOf({ targets, protocol }: VirtualServer): string {
 function findOverlaps(servers: readonly VirtualServer[]): [VirtualServer, VirtualServer][] {
   const stretches = servers
     .flatMap((server, at) =>
-      server.targets.map(target => ({ server, at, ...stretchOf(target, server.protocol) })),
+      server.targets.map(target => ({ server, at, ...serviceSpanOf(target, server.protocol) })),
     )
     .sort((a, b) => compare(a.line, b.line) || compare(a.first, b.first) || a.at - b.at)
   const found = new Map<number, [VirtualServer, VirtualServer]>()

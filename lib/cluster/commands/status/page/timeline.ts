@@ -1,7 +1,7 @@
 import { describeAge, uniqueBy } from '@lvs/checks/core'
 import { count } from '@lvs/plugin/text'
 import { formatTime } from '#core/time.ts'
-import { listStretches } from '#report/words/stretches.ts'
+import { listRolePeriods } from '#report/words/role-periods.ts'
 import { listEvents, type Moment, makeTimeline } from '#report/words/timeline.ts'
 import type { Board, Run } from './board.ts'
 import { html, type Markup } from './markup.ts'
@@ -19,7 +19,7 @@ export function renderTimeline(
   const { moments, remarks } = makeTimeline(cluster, since)
   const earliest = cluster.began - since * 1000
   const events = listEvents(cluster.directors).filter(({ time }) => time >= earliest)
-  const stretches = listStretches(cluster, earliest)
+  const stretches = listRolePeriods(cluster, earliest)
   const changes = listChanges(runs).filter(({ time }) => time >= earliest)
   // Short logs get the whole width.
   const known = [...stretches.map(({ from }) => from), events[0]?.time ?? [], changes[0]?.time ?? []].flat()

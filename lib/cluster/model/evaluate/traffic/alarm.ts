@@ -11,8 +11,8 @@ import {
   rateHarm,
   type Server,
   shareOf,
+  sumBuckets,
   sumPresent,
-  sumStretches,
   type Traffic,
   usualLimit,
   weighLess,
@@ -120,6 +120,6 @@ function rateSiblings(
   if (source !== 'connections') return 0
   const siblings: Server[] = servers.filter(({ name }) => !outliers.some(each => each.name === name))
   return shareOf(
-    sumStretches(siblings.flatMap(({ traffic }) => select(traffic) ?? []).map(each => sumPresent(each))),
+    sumBuckets(siblings.flatMap(({ traffic }) => select(traffic) ?? []).map(each => sumPresent(each))),
   )
 }

@@ -6,8 +6,8 @@ import {
   type RequestFailure,
   rateHarm,
   type Server,
-  type Stretch,
   shareOf,
+  type TimeBucket,
   tooLarge,
 } from '@lvs/checks/balancers'
 import { describeAge, shortenKey, unique } from '@lvs/checks/core'
@@ -144,7 +144,7 @@ const verbs: Readonly<
 }
 
 /** The list of connections is only exact to a second. */
-function describeTime(seen: Stretch | undefined, { source }: TrafficFinding): string {
+function describeTime(seen: TimeBucket | undefined, { source }: TrafficFinding): string {
   const ms: number = seen?.ms ?? 0
   return source === 'lifetimes' && ms < 1_000 ? 'less than 1 s' : describeWait(ms)
 }
@@ -153,7 +153,7 @@ function describeTime(seen: Stretch | undefined, { source }: TrafficFinding): st
 export function describeNumbers(finding: TrafficFinding): string {
   const { kind, harm, source, outliers, siblings } = finding
   const unit: string = describeUnit(source)
-  const describe = (seen: Stretch): string =>
+  const describe = (seen: TimeBucket): string =>
     kind === 'slow'
       ? `${describeTime(seen, finding)} for ${formatCount(seen.requests)} ${unit}s`
       : `${formatCount(seen.failed)} of ${formatCount(seen.requests)}`

@@ -5,7 +5,7 @@ import { failoverMs } from '../measurements.ts'
 import { listEvents } from './timeline.ts'
 
 /** A time in which the log shows the role of a director in one instance. Times are milliseconds on the clock of this host. */
-export interface Stretch {
+export interface RolePeriod {
   readonly host: string
   readonly from: number
   readonly to: number
@@ -16,7 +16,7 @@ type Event = ReturnType<typeof listEvents>[number]
 type Change = 'MASTER' | 'leaves' | 'starts'
 
 /** Who has been MASTER since this time? A time without a stretch is unknown. */
-export function listStretches({ directors, ended }: Cluster, start: number): Stretch[] {
+export function listRolePeriods({ directors, ended }: Cluster, start: number): RolePeriod[] {
   const events = listEvents(directors)
   return directors.flatMap(({ name: host, clock, instances, history: log }) => {
     const history = log.or(undefined)
@@ -34,7 +34,7 @@ function followInstance(
   host: string,
   all: readonly Event[],
   now: number,
-): Stretch[] {
+): RolePeriod[] {
   const changes = all.flatMap(event => {
     const change = event.host === host ? findChange(event, name) : undefined
     return change === undefined ? [] : { time: event.time, change }
@@ -45,7 +45,7 @@ function followInstance(
         each.host !== host && findChange(each, name) === 'MASTER' && Math.abs(each.time - time) < failoverMs,
     )
   const isMasterNow = role === 'unknown' ? undefined : role === 'MASTER'
-  return [...changes, undefined].flatMap((next, at): Stretch[] => {
+  return [...changes, undefined].flatMap((next, at): RolePeriod[] => {
     const last = changes[at - 1]
     const isMaster = last === undefined ? findFirstRole() : last.change === 'MASTER'
     // After a crash, no log shows when the role has ended.

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
-import { listStretches } from '../../lib/cluster/report/words/stretches.ts'
+import { listRolePeriods } from '../../lib/cluster/report/words/role-periods.ts'
 import { emptyLayout } from '../../lib/cluster/site/plan/layout.ts'
 import type { History, Instance, LogEvent, View } from '../../lib/cluster/wire/answer.ts'
 import { logNotes } from '../../lib/cluster/wire/write-answer.ts'
@@ -49,7 +49,7 @@ test.each<[string, View[], string[]]>([
     ended: 60 * minute,
   }
   expect(
-    listStretches(makeCluster(facts), 0).map(
+    listRolePeriods(makeCluster(facts), 0).map(
       ({ host, from, to, isMaster }) => `${host} ${from / minute}-${to / minute}${isMaster ? ' MASTER' : ''}`,
     ),
   ).toEqual(expected)
