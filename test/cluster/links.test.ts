@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Part } from '../../lib/checks/core/part.ts'
-import { troubleKinds } from '../../lib/checks/parsers/log/troubles.ts'
+import { logErrorKinds } from '../../lib/checks/parsers/log/errors.ts'
 import { dependencies, linksOf } from '../../lib/checks/shared/dependencies.ts'
 import { checks } from '../support/contract.ts'
 
@@ -12,7 +12,7 @@ const links = rules.flatMap(([, rule]) =>
 test('rules explain only rules that exist', () => {
   const known = new Set([
     ...rules.map(([id]) => id),
-    ...troubleKinds.map(({ id }) => `log-errors:${id}`),
+    ...logErrorKinds.map(({ id }) => `log-errors:${id}`),
     'firewall-refuses:keepalived',
     'vip-would-stay:finds itself',
     'clients-would-stay:persistence',

@@ -10,7 +10,7 @@ export { allowForUnknownFiles } from '../keepalived-config/file/gather/unknown-f
 export { toFinding } from '../keepalived-config/file/judge.ts'
 export { lintFiles } from '../keepalived-config/host/gather/files.ts'
 export { lintInterfaces } from '../keepalived-config/host/gather/interfaces.ts'
-export { findTraps } from '../keepalived-config/host/gather/traps.ts'
+export { findPitfalls } from '../keepalived-config/host/gather/pitfalls.ts'
 export { type HostDiagnostic, hostRules } from '../keepalived-config/host/rules.ts'
 export { compareModels } from '../keepalived-config/pair/gather/compare.ts'
 export type { Difference } from '../keepalived-config/pair/gather/difference.ts'

@@ -7,7 +7,7 @@ import type { Impact } from '#core/rule.ts'
 import { isInSubnet } from '#core/subnet.ts'
 import type { Values } from '#core/values.ts'
 import { findScript, type NotifyScript } from '#parsers/keepalived/candidate.ts'
-import type { Trouble } from '#parsers/log/event.ts'
+import type { LogError } from '#parsers/log/event.ts'
 import type { Keepalived } from '#probe/host/keepalived-process.ts'
 import { valueIfOk } from '#probe/outcome.ts'
 import { findLoaded, findStartTime, type Loaded } from './daemon/config-loaded.ts'
@@ -54,9 +54,9 @@ export interface InstanceView {
   readonly withoutIpv6: Ipv6Loss | undefined
   readonly log: InstanceLog | undefined
   /** Its tracked scripts that have failed and not succeeded since. */
-  readonly failedScripts: readonly Trouble[]
+  readonly failedScripts: readonly LogError[]
   /** Those of them that fail on purpose, because this host is not the leader of its database. */
-  readonly leaderScripts: readonly Trouble[]
+  readonly leaderScripts: readonly LogError[]
   /** Its role according to the log, if its VIPs must show it by now. */
   readonly lastRole: LastRole | undefined
 }
@@ -99,7 +99,7 @@ export function viewDirector(facts: LocalFacts, options: DirectorOptions): Direc
 }
 
 /** A script that hangs says nothing about the role of its database. */
-function isOnPurpose({ subject = '', logged }: Trouble, options: DirectorOptions): boolean {
+function isOnPurpose({ subject = '', logged }: LogError, options: DirectorOptions): boolean {
   return options['leader-script'].includes(subject) && !/timed/.test(`${logged}`)
 }
 

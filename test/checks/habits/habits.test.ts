@@ -3,7 +3,7 @@ import { check as driftCheck } from '../../../lib/checks/ipvs-drift/check.ts'
 import { check as configCheck } from '../../../lib/checks/keepalived-config/check.ts'
 import { check as directorCheck } from '../../../lib/checks/lvs-director/check.ts'
 import type { LocalFacts } from '../../../lib/checks/lvs-director/facts.ts'
-import type { Trouble } from '../../../lib/checks/parsers/log/event.ts'
+import type { LogError } from '../../../lib/checks/parsers/log/event.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import type { Check } from '../../../lib/checks/runtime/check.ts'
@@ -44,7 +44,7 @@ async function firstLine(check: Check, argv: readonly string[], probes: Probes):
 }
 
 /** What check_lvs_director finds in the log of this recording. */
-async function findTroubles({ log }: Recording, host: Probes): Promise<Trouble[]> {
+async function findTroubles({ log }: Recording, host: Probes): Promise<LogError[]> {
   const bytes = Buffer.from(log.map(line => `2026-03-01T11:59:00+00:00 d1 ${line}\n`).join(''))
   const readFileEnd = async (path: string) =>
     path === 'messages' ? success({ bytes, offset: 0, modified: loaded }) : failure('missing', 'no such file')
@@ -62,8 +62,8 @@ async function findTroubles({ log }: Recording, host: Probes): Promise<Trouble[]
 }
 
 async function findErrors(recording: Recording, host: Probes): Promise<string[]> {
-  const troubles: Trouble[] = await findTroubles(recording, host)
-  return troubles.filter(({ state }) => state !== 'advice').map(({ text }) => formatPhrase(text))
+  const logErrors: LogError[] = await findTroubles(recording, host)
+  return logErrors.filter(({ state }) => state !== 'advice').map(({ text }) => formatPhrase(text))
 }
 
 describe.each(Object.entries(harmless))('%s', (name, habit) => {

@@ -23,9 +23,9 @@ import { globalMistakes } from './mistakes/global.ts'
 import { hostMistakes } from './mistakes/host.ts'
 import { testMistakes } from './mistakes/keepalived-test.ts'
 import { pair, peerMistakes, peerPath } from './mistakes/pair.ts'
+import { pitfallMistakes } from './mistakes/pitfalls.ts'
 import { readingMistakes } from './mistakes/reading.ts'
 import { syntaxMistakes } from './mistakes/syntax.ts'
-import { trapMistakes } from './mistakes/traps.ts'
 import { virtualServerMistakes } from './mistakes/virtual-server.ts'
 import { vrrpMistakes } from './mistakes/vrrp.ts'
 
@@ -37,7 +37,7 @@ testScenarios(check, import.meta.dirname, {
   ...vrrpMistakes,
   ...virtualServerMistakes,
   ...hostMistakes,
-  ...trapMistakes,
+  ...pitfallMistakes,
   ...peerMistakes,
   ...backupMistakes,
   ...testMistakes,

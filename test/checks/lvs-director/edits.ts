@@ -12,8 +12,8 @@ import type { LogFacts } from '../../../lib/checks/lvs-director/log/facts.ts'
 import { digest } from '../../../lib/checks/lvs-director/log/gather.ts'
 import type { OwnVips, VipElsewhere } from '../../../lib/checks/lvs-director/roles/facts.ts'
 import type { Tracker } from '../../../lib/checks/parsers/keepalived/candidate.ts'
-import type { Trouble, VrrpState } from '../../../lib/checks/parsers/log/event.ts'
-import { findTroubles } from '../../../lib/checks/parsers/log/troubles.ts'
+import { findLogErrors } from '../../../lib/checks/parsers/log/errors.ts'
+import type { LogError, VrrpState } from '../../../lib/checks/parsers/log/event.ts'
 import type { KeepalivedChild } from '../../../lib/checks/probe/host/keepalived-process.ts'
 import type { Launch } from '../../../lib/checks/probe/host/second-keepalived.ts'
 import { type Failure, failure, type Outcome, success } from '../../../lib/checks/probe/outcome.ts'
@@ -21,7 +21,7 @@ import { savedFacts } from '../../support/scenario.ts'
 import { line } from '../parsers/log/support.ts'
 
 /** Facts that a scenario may edit. */
-type Editable<T> = T extends Failure | Trouble
+type Editable<T> = T extends Failure | LogError
   ? T
   : T extends object
     ? { -readonly [Key in keyof T]: Editable<T[Key]> }
@@ -90,11 +90,11 @@ export function withGap(seconds: number, isLast?: true): Edit {
 }
 
 /** The log contains this trouble, last seen some seconds ago. */
-export function troubled(about: Partial<Trouble>, secondsAgo = 60): Edit {
+export function troubled(about: Partial<LogError>, secondsAgo = 60): Edit {
   return facts => {
     if (facts.log?.ok !== true) logged()(facts)
     const time = facts.now - secondsAgo * 1000
-    const trouble: Trouble = {
+    const logError: LogError = {
       id: 'passwords-differ',
       state: 'warning',
       text: 'VI_1 refuses adverts',
@@ -103,14 +103,14 @@ export function troubled(about: Partial<Trouble>, secondsAgo = 60): Edit {
       time,
       ...about,
     }
-    known(facts.log).troubles.push(trouble)
+    known(facts.log).troubles.push(logError)
   }
 }
 
 /** keepalived or IPVS has just logged these lines. */
 export function inLog(...texts: readonly string[]): Edit {
   return facts => {
-    const found = findTroubles(
+    const found = findLogErrors(
       texts.map(text =>
         line(text, { time: facts.now, source: text.startsWith('IPVS:') ? 'kernel' : 'keepalived' }),
       ),
@@ -183,7 +183,7 @@ export function withFailedScript(
 }
 
 /** keepalived 2.3.3 has rejected adverts of another host and would not log it again. */
-export function withSender(hasVips: boolean | undefined, ...others: readonly Partial<Trouble>[]): Edit {
+export function withSender(hasVips: boolean | undefined, ...others: readonly Partial<LogError>[]): Edit {
   return facts => {
     const address = '10.99.0.12'
     const text = `VI_1 rejects adverts from ${address}: auth_pass differs`
@@ -194,7 +194,7 @@ export function withSender(hasVips: boolean | undefined, ...others: readonly Par
 }
 
 /** Faults that have lasted for three hours. */
-export function lasting(...troubles: readonly Partial<Trouble>[]): Edit {
+export function lasting(...logErrors: readonly Partial<LogError>[]): Edit {
   return facts => {
     if (facts.log?.ok !== true) logged()(facts)
     const since = facts.now - 3 * 3_600_000
@@ -207,7 +207,7 @@ export function lasting(...troubles: readonly Partial<Trouble>[]): Edit {
     const log = known(facts.log)
     log.lasting ??= []
     log.lasting.push(
-      ...troubles.map(about => ({ ...usual, lasts: true as const, since, time: since, ...about })),
+      ...logErrors.map(about => ({ ...usual, lasts: true as const, since, time: since, ...about })),
     )
   }
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findElsewhere } from '../../../lib/checks/lvs-director/roles/gather/troubles.ts'
+import { findElsewhere } from '../../../lib/checks/lvs-director/roles/gather/log-errors.ts'
 import type { PingReply } from '../../../lib/checks/probe/net/ping.ts'
 import { type Outcome, success } from '../../../lib/checks/probe/outcome.ts'
 import { within } from '../../support/deadline.ts'

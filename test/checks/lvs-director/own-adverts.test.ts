@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { listSelfAddressed } from '../../../lib/checks/lvs-director/log/gather.ts'
-import { findTroubles, line } from '../parsers/log/support.ts'
+import { findLogErrors, line } from '../parsers/log/support.ts'
 
 const [own, other] = ['192.0.2.2', '192.0.2.3']
 const logged = line('(VI_1) WARNING - equal priority advert received from remote host with our IP address.')
@@ -16,6 +16,6 @@ test.each([
 ])('adverts from the own address: %s', (_, instance, expected) => {
   const interfaces = [{ addresses: [{ address: own, prefix: 24 }] }]
   const selfAddressed = listSelfAddressed([{ name: 'VI_1', ...instance }], interfaces)
-  const troubles = findTroubles([logged], { now: logged.time ?? 0, selfAddressed })
+  const troubles = findLogErrors([logged], { now: logged.time ?? 0, selfAddressed })
   expect(troubles.map(({ id }) => id)).toEqual(expected)
 })

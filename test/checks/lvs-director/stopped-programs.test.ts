@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { findStoppedPrograms } from '../../../lib/checks/lvs-director/roles/gather/troubles.ts'
+import { findStoppedPrograms } from '../../../lib/checks/lvs-director/roles/gather/log-errors.ts'
 import type { Script } from '../../../lib/checks/parsers/keepalived/model.ts'
-import type { Trouble } from '../../../lib/checks/parsers/log/event.ts'
+import type { LogError } from '../../../lib/checks/parsers/log/event.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import { startDeadline } from '../../../lib/plugin/run/clock.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
@@ -37,7 +37,7 @@ async function find(
   const deadline = startDeadline(10, new AbortController().signal)
   const found = await findStoppedPrograms(
     scripts,
-    [{ id: 'script-failed', subject: failed } as Trouble],
+    [{ id: 'script-failed', subject: failed } as LogError],
     probes,
     deadline,
   )

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { ExpectedInstance } from '../../../lib/checks/lvs-director/facts.ts'
 import { digest } from '../../../lib/checks/lvs-director/log/gather.ts'
-import { findStuck } from '../../../lib/checks/lvs-director/roles/gather/troubles.ts'
+import { findStuck } from '../../../lib/checks/lvs-director/roles/gather/log-errors.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
 import { line } from '../parsers/log/support.ts'

@@ -31,7 +31,7 @@ export const directReaders: readonly string[] = [
   'checks/ipvs-drift/health/gather/address-owners.ts',
   'checks/keepalived-config/backup/gather.ts',
   'checks/keepalived-config/host/gather/accounts.ts',
-  'checks/keepalived-config/host/gather/traps.ts',
+  'checks/keepalived-config/host/gather/pitfalls.ts',
   'checks/keepalived-config/keepalived-test/gather.ts',
   'checks/lvs-director/log/tracked-files.ts',
   'checks/lvs-realserver/also-director/gather/gather.ts',

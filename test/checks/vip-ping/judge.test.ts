@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { fix } from '../../../lib/checks/core/action.ts'
-import { explainPingError } from '../../../lib/checks/parsers/ping/trouble.ts'
+import { explainPingError } from '../../../lib/checks/parsers/ping/failure.ts'
 import type { OwnAddress } from '../../../lib/checks/probe/host/own-address.ts'
 import type { PingReply } from '../../../lib/checks/probe/net/ping.ts'
 import { type Failure, failure, success } from '../../../lib/checks/probe/outcome.ts'

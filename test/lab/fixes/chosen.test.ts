@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { troubleKinds } from '../../../lib/checks/parsers/log/troubles.ts'
+import { logErrorKinds } from '../../../lib/checks/parsers/log/errors.ts'
 import { explainAll } from '../../cluster/diagnose.ts'
 import { bySweep } from '../../support/sweep.ts'
 import { chooseScenarios, loadScenarios } from '../runner/catalog.ts'
@@ -29,7 +29,7 @@ function listKindsOfJudges(): string[] {
 
 function listKindsOfLog(): string[] {
   const configured = { device: 'eth0', vip: '192.0.2.10', modules: ['ip_vs_rr'] }
-  const actions = troubleKinds.flatMap(({ hint = [] }) =>
+  const actions = logErrorKinds.flatMap(({ hint = [] }) =>
     typeof hint === 'function' ? hint('a', 'b', 'c') : hint,
   )
   return listKindsOfFixes(actions.map(each => (typeof each === 'function' ? each(configured) : each)))

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
+import { findLogErrors } from '../../../lib/checks/parsers/log/errors.ts'
 import type { LogLine } from '../../../lib/checks/parsers/log/event.ts'
 import { followRoles } from '../../../lib/checks/parsers/log/role-history.ts'
 import { findServerChanges } from '../../../lib/checks/parsers/log/server-changes.ts'
-import { findTroubles } from '../../../lib/checks/parsers/log/troubles.ts'
 
 /** Lines that no recording contains. Those of 1.3 are from the source of 1.3.5. */
 function toLines(...texts: readonly string[]): LogLine[] {
@@ -15,7 +15,7 @@ function toLines(...texts: readonly string[]): LogLine[] {
   }))
 }
 
-const idsOf = (...texts: readonly string[]) => findTroubles(toLines(...texts)).map(({ id }) => id)
+const idsOf = (...texts: readonly string[]) => findLogErrors(toLines(...texts)).map(({ id }) => id)
 
 test.each([
   ['Kernel is reporting: interface eth0 DOWN', 'FAULT', 'interface eth0 went down'],
@@ -54,7 +54,7 @@ test('1.3 reports a link that is down, and two MASTERs', () => {
 })
 
 test('2.0 writes only a colon between file and line', () => {
-  const [found] = findTroubles(toLines("(/etc/keepalived/a.conf:12) Unknown keyword 'prioritty'"))
+  const [found] = findLogErrors(toLines("(/etc/keepalived/a.conf:12) Unknown keyword 'prioritty'"))
   expect(found?.text).toBe(
     "keepalived reports an error in /etc/keepalived/a.conf, line 12: Unknown keyword 'prioritty'",
   )
@@ -78,7 +78,7 @@ test('before 2.2.7 the user of script_user is the default one', () => {
 
 test('2.1 calls a tracked script unused if it has dropped it', () => {
   const lines = toLines('Warning - script CHECK is not used')
-  const find = (...names: string[]) => findTroubles(lines, { now: 0, droppableScripts: new Set(names) })
+  const find = (...names: string[]) => findLogErrors(lines, { now: 0, droppableScripts: new Set(names) })
   expect(find('CHECK')).toMatchObject([{ id: 'script-dropped', state: 'critical' }])
   expect(find('OTHER')).toEqual([])
 })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { isNewer } from '../../../lib/checks/parsers/keepalived/version.ts'
-import { findTroubles } from '../../../lib/checks/parsers/log/troubles.ts'
+import { findLogErrors } from '../../../lib/checks/parsers/log/errors.ts'
 import { healthChecks } from './health-checks.ts'
 import { linesOf, scenesOf, versions } from './logs.ts'
 import type { Who } from './scene.ts'
@@ -128,7 +128,7 @@ describe.each(versions)('the log of keepalived %s', version => {
       line =>
         alarming.test(line.text) &&
         !harmless.some(each => each.test(line.text)) &&
-        findTroubles([line]).length === 0,
+        findLogErrors([line]).length === 0,
     )
     expect(unknown.map(({ text }) => text)).toEqual([])
   })
@@ -138,7 +138,9 @@ describe.each(versions)('the log of keepalived %s', version => {
 function troublesOf(version: string, scene: string, later: number): Troubles {
   const logs = hosts.map(host => [host, linesOf(version, scene, host)] as const)
   const now = Math.max(...logs.map(([, lines]) => lines.at(-1)?.time ?? 0)) + later * 1000
-  const found = logs.map(([host, lines]) => [host, findTroubles(lines, { now }).map(({ id }) => id)] as const)
+  const found = logs.map(
+    ([host, lines]) => [host, findLogErrors(lines, { now }).map(({ id }) => id)] as const,
+  )
   return Object.fromEntries(
     found.flatMap(([host, ids]) => (ids.length === 0 ? [] : [[host, ids.join(', ')]])),
   )

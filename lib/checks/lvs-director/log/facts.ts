@@ -1,10 +1,10 @@
 import type {
   Cause,
   Gap,
+  LogError,
   LogReading,
   Reload,
   Silence,
-  Trouble,
   Unread,
   VrrpState,
 } from '#parsers/log/event.ts'
@@ -30,11 +30,11 @@ export interface LogFacts {
   /** Why nobody writes the log any more. Then the log shows no states. */
   readonly silence?: Silence
   /** Within --since. */
-  readonly troubles: readonly Trouble[]
+  readonly troubles: readonly LogError[]
   /** Within --since. */
   readonly repeated?: readonly RepeatedLine[]
   /** Troubles that have not ended since keepalived was started, however old they are. */
-  readonly lasting?: readonly Trouble[]
+  readonly lasting?: readonly LogError[]
   readonly instances: readonly InstanceLog[]
   readonly tracking?: TrackingLog
   readonly reloads: readonly Reload[]

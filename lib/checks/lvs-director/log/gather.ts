@@ -2,13 +2,13 @@ import type { Deadline } from '@lvs/plugin'
 import { countCauses, describeCause } from '#advice/role-changes.ts'
 import { fix } from '#core/action.ts'
 import { ownAddressesOf } from '#core/address.ts'
+import { findLogErrors } from '#parsers/log/errors.ts'
 import type { LogLine, LogReading, ServerChange } from '#parsers/log/event.ts'
 import { entryExists } from '#parsers/log/existing-entries.ts'
 import type { Present } from '#parsers/log/fault-duration.ts'
 import { findReloads, withoutVainStarts } from '#parsers/log/reloads.ts'
 import { findServerChanges } from '#parsers/log/server-changes.ts'
 import { followTracking } from '#parsers/log/tracking.ts'
-import { findTroubles } from '#parsers/log/troubles.ts'
 import { findRepeatedLines } from '#parsers/log/unknown-lines.ts'
 import { noteGap } from '#probe/gaps.ts'
 import { isOfNamesake, type LogOwner, readLogOf } from '#probe/host/keepalived-log.ts'
@@ -22,7 +22,7 @@ import { type DirectorOptions, usual } from '../options.ts'
 import { digestRoles } from './digest-roles.ts'
 import type { FlappingServer, LogFacts } from './facts.ts'
 
-const keptTroubles = 50
+const keptLogErrors = 50
 const keptReloads = 20
 const keptCauses = 4
 /** A finding names all of them. Only a forged log has more. */
@@ -80,7 +80,7 @@ const fatal = ['gave-up', 'service-failed']
 
 /** The faults of a keepalived end with it, but the reason why it has failed counts until it starts again. */
 function keepLastWords(facts: LogFacts, lines: readonly LogLine[], from: number, present: Present): LogFacts {
-  const reasons = findTroubles(lines, present).filter(({ id }) => fatal.includes(id))
+  const reasons = findLogErrors(lines, present).filter(({ id }) => fatal.includes(id))
   const old = reasons.filter(({ id }) => !facts.troubles.some(each => each.id === id))
   const lasting = facts.lasting?.filter(
     ({ id, time = from }) => time >= from || (reasons.length > 0 && id.startsWith('config-')),
@@ -111,7 +111,7 @@ export function digest(
   // A line without a time belongs to the line before it.
   const first = lines.findIndex(({ time }) => time !== undefined && time >= from)
   const recent = first < 0 ? lines.filter(({ time }) => time === undefined) : lines.slice(first)
-  const troubles = findTroubles(lines, present, new Set(recent).difference(harmless))
+  const logErrors = findLogErrors(lines, present, new Set(recent).difference(harmless))
   const repeated = findRepeatedLines(recent)
   return {
     from: reading.from,
@@ -124,8 +124,8 @@ export function digest(
     isFile: reading.isOfContainer ? undefined : reading.file && true,
     knowsKeepalived: reading.knowsKeepalived,
     unread: reading.unread,
-    troubles: troubles.filter(({ lasts }) => lasts !== true).slice(0, keptTroubles),
-    lasting: troubles.filter(({ lasts }) => lasts === true).slice(0, keptTroubles),
+    troubles: logErrors.filter(({ lasts }) => lasts !== true).slice(0, keptLogErrors),
+    lasting: logErrors.filter(({ lasts }) => lasts === true).slice(0, keptLogErrors),
     repeated: repeated.length === 0 ? undefined : repeated,
     instances: digestRoles(lines, from, started, present),
     tracking: followTracking(lines, started),

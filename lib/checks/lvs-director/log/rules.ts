@@ -7,7 +7,7 @@ function linkAll(links: Links, ...ids: readonly string[]): Record<string, Links>
 }
 
 /** By the id of the trouble. Errors of any kind, such as `other-error`, lie on the whole director. */
-const troubleLinks: Readonly<Record<string, Links>> = {
+const logErrorLinks: Readonly<Record<string, Links>> = {
   ...linkAll(
     { shows: 'adverts' },
     ...['vrid-taken', 'passwords-differ', 'authentication-differs', 'advert-int-differs', 'version-differs'],
@@ -96,7 +96,7 @@ export const logRules = {
       subject?: string
       times?: number
     }>(),
-    variants: troubleLinks,
+    variants: logErrorLinks,
     when: 'the log contains errors of keepalived or the kernel: events within the time of --since, and faults that last, however old they are; a mail that keepalived cannot send is advice',
     reads: [...logs, 'kernel log'],
   },

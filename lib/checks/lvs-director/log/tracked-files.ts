@@ -1,7 +1,7 @@
 import { quoteWord } from '@lvs/plugin/text'
 import { daemon, fix, inspect } from '#core/action.ts'
 import type { Tracker } from '#parsers/keepalived/candidate.ts'
-import type { Cause, Trouble } from '#parsers/log/event.ts'
+import type { Cause, LogError } from '#parsers/log/event.ts'
 import type { Step } from '#parsers/log/role-history.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { ExpectedInstance } from '../facts.ts'
@@ -92,7 +92,7 @@ function blame({ name }: TrackedFile, what: string): Cause {
   return { kind: 'file', name, text: `the tracked file ${name} ${what}` }
 }
 
-function describeFault({ instance, last }: InstanceLog, { name, path, value }: TrackedFile): Trouble {
+function describeFault({ instance, last }: InstanceLog, { name, path, value }: TrackedFile): LogError {
   const reset = fix(`If that is over, write ${value === 0 ? 1 : 0} into the file`)
   return {
     id: 'fault-cause',

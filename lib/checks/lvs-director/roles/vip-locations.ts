@@ -1,5 +1,5 @@
 import { familyOf } from '#core/address.ts'
-import type { Trouble } from '#parsers/log/event.ts'
+import type { LogError } from '#parsers/log/event.ts'
 import type { ExpectedGroup, ExpectedInstance, ExpectedVip, HeldVip } from '../facts.ts'
 import type { LogFacts } from '../log/facts.ts'
 
@@ -49,12 +49,12 @@ export function listIpv6Interfaces(instances: readonly ExpectedInstance[]): stri
 export function failedScriptsOf(
   { scripts = [] }: ExpectedInstance,
   { lasting = [] }: LogFacts,
-): readonly Trouble[] {
+): readonly LogError[] {
   return lasting.filter(({ id, subject }) => id === 'script-failed' && scripts.includes(subject ?? ''))
 }
 
 /** The trouble of an instance that accepts adverts with other VIPs than its own. */
-export function findOtherVips({ name }: ExpectedInstance, { lasting = [] }: LogFacts): Trouble | undefined {
+export function findOtherVips({ name }: ExpectedInstance, { lasting = [] }: LogFacts): LogError | undefined {
   return lasting.find(({ id, subject }) => id === 'other-vips' && subject === name)
 }
 

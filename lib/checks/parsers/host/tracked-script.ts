@@ -3,7 +3,7 @@ import { baseName } from './processes.ts'
 import { parseShell, type Statement } from './script/shell.ts'
 
 /** The commands of a shell script that do not work as its author expects, each by its line. */
-export interface ScriptTraps {
+export interface ScriptPitfalls {
   readonly stopsKeepalived: number | undefined
   /** That command uses sudo. */
   readonly usesSudo: boolean
@@ -46,7 +46,7 @@ const stopping = new RegExp(
 const starting: RegExp = /\b(?:re)?start keepalived(?![\w-])|\bkeepalived (?:re)?start\b|^keepalived(?: -|$)/
 
 /** A text that the parser does not understand has no traps. */
-export function parseTrackedScript(text: string, own?: OwnProcess): ScriptTraps {
+export function parseTrackedScript(text: string, own?: OwnProcess): ScriptPitfalls {
   const pipelines: Pipeline[] = [...listPipelines(parseShell(text, true))]
   const mayFilter: boolean = /\$\$|BASHPID/.test(text)
   const expectsNone: boolean = comparesWithZero(text)

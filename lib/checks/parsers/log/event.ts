@@ -120,10 +120,10 @@ export interface ServerChange {
 }
 
 /** One or more log lines about the same problem. Plain JSON, so that it can be part of the facts. */
-export interface Trouble {
+export interface LogError {
   /** `vrid-taken`, `passwords-differ`, `child-died`. */
   readonly id: string
-  /** The instance, interface or script concerned: see aboutTrouble(). */
+  /** The instance, interface or script concerned: see aboutLogError(). */
   readonly subject?: string
   readonly state: 'advice' | 'warning' | 'critical'
   /** The address of the host that it concerns, if the line contains it. */

@@ -1,12 +1,12 @@
-import type { LogLine, Trouble } from './event.ts'
+import type { Configured, LogErrorKind } from './error-kind.ts'
+import type { LogError, LogLine } from './event.ts'
 import { ofInstance, sender } from './instance-line.ts'
-import type { Configured, TroubleKind } from './trouble-kind.ts'
 
 export type Groups = readonly (string | undefined)[]
 
 /** What a line says about a trouble. */
-export interface TroubleMatch {
-  readonly kind: TroubleKind
+export interface LogErrorMatch {
+  readonly kind: LogErrorKind
   readonly groups: Groups
   readonly sender: string | undefined
   /** The line without what it quotes, if it quotes something. */
@@ -14,7 +14,7 @@ export interface TroubleMatch {
 }
 
 /** Lines of one kind about one subject. Times in milliseconds since the epoch. */
-export interface Bundle extends TroubleMatch {
+export interface Bundle extends LogErrorMatch {
   readonly subject: string
   readonly count: number
   /** Identities that were counted already. */
@@ -33,12 +33,12 @@ export const maxPauseMs = 900_000
 /** After so many different lines, a repeated one may be counted twice. */
 const maxSeen = 500
 
-export function subjectOf({ kind, groups }: TroubleMatch): string {
+export function subjectOf({ kind, groups }: LogErrorMatch): string {
   return kind.subject === undefined ? (groups[0] ?? '') : kind.subject(...groups)
 }
 
 /** @param known the lines of the same kind and subject until now */
-export function addLine(known: Bundle | undefined, match: TroubleMatch, { time }: LogLine): Bundle {
+export function addLine(known: Bundle | undefined, match: LogErrorMatch, { time }: LogLine): Bundle {
   const { kind, groups, sender } = match
   const passed = time === undefined || known?.time === undefined ? 0 : time - known.time
   const isRepeated = kind.lasts !== undefined && kind.lasts !== 'until ended'
@@ -87,7 +87,7 @@ function isAtOnce(bundle: Bundle, other: Bundle): boolean {
 export function describe(
   bundle: Bundle,
   configured: Configured = { device: 'any', vip: undefined, modules: [] },
-): Trouble {
+): LogError {
   const { kind, subject, groups, sender, count, since, time } = bundle
   const hint = typeof kind.hint === 'function' ? kind.hint(...groups) : kind.hint
   const named = [subject, ...subject.split(' '), sender]

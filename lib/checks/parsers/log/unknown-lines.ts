@@ -1,6 +1,6 @@
 import { admitOfKeepalived } from '../foreign/keepalived.ts'
+import { isKnownLine } from './errors.ts'
 import type { LogLine } from './event.ts'
-import { isKnownLine } from './troubles.ts'
 
 /** A message of keepalived that the check does not know, and that comes again and again. Plain JSON. */
 export interface RepeatedLine {

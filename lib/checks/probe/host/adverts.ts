@@ -8,7 +8,7 @@ import {
   type Sender,
   tcpdumpArguments,
 } from '#parsers/arp/advert.ts'
-import { lacksPermission } from '#parsers/arp/trouble.ts'
+import { lacksPermission } from '#parsers/arp/failure.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { adviseInstall } from './install-command.ts'

@@ -12,9 +12,9 @@ import {
   parseArpingHelp,
   parseIputilsVersion,
 } from '#parsers/arp/arping.ts'
+import { type ArpFailure, explainArpFailure, lacksPermission } from '#parsers/arp/failure.ts'
 import { joinRounds, ndiscArguments, parseNdisc } from '#parsers/arp/ndisc6.ts'
 import type { Round } from '#parsers/arp/round.ts'
-import { explainTrouble, lacksPermission, type Trouble } from '#parsers/arp/trouble.ts'
 import { admitMessage } from '#parsers/foreign/admit.ts'
 import { type Failure, type FailureKind, failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
@@ -128,7 +128,7 @@ async function runRaw(
   }
 }
 
-const kinds: Readonly<Record<Trouble['kind'], FailureKind>> = {
+const kinds: Readonly<Record<ArpFailure['kind'], FailureKind>> = {
   denied: 'denied',
   down: 'unreachable',
   'no-interface': 'unreachable',
@@ -154,7 +154,7 @@ function readAnswer(
     printed && (cut || signal !== undefined) ? { ...printed, gap: 'output' } : printed
   const isSilence = heard?.gap === undefined && (heard?.sent ?? 0) > 0
   if (heard !== undefined && (heard.replies > 0 || isSilence)) return success(heard)
-  const trouble = explainTrouble(`${stderr}\n${stdout}`, device)
+  const trouble = explainArpFailure(`${stderr}\n${stdout}`, device)
   if (trouble !== undefined) return failure(kinds[trouble.kind], trouble.text)
   // arping and ndisc6 also end with an error if no host answers.
   if (stdout === '' || stderr !== '') return explainExit(program, answer.value)

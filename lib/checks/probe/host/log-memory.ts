@@ -3,9 +3,9 @@
  * would then look healthy. So the check keeps the lines that begin or end a state.
  */
 
+import { admitLine } from '#parsers/log/errors.ts'
 import type { LogLine, LogReading } from '#parsers/log/event.ts'
 import { stateLine } from '#parsers/log/state-lines.ts'
-import { admitLine } from '#parsers/log/troubles.ts'
 import { openStored, type Storing } from '../files/stored-file.ts'
 import { storedFiles } from '../files/stored-files.ts'
 import type { Keepalived } from './keepalived-process.ts'

@@ -5,7 +5,7 @@ import { type About, joinAbout } from '#core/finding.ts'
 import { hostAt } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import { type Sender, sendAtOnce } from '#parsers/arp/advert.ts'
-import { compareFiles } from '#parsers/log/rejection-troubles.ts'
+import { compareFiles } from '#parsers/log/rejection-errors.ts'
 import { showAdverts } from '../actions.ts'
 import { nameVips } from '../asked-vip.ts'
 import {

@@ -16,7 +16,7 @@ import {
   success,
   textLimit,
 } from '@lvs/checks/probe'
-import { findTraps } from '@lvs/checks/rules'
+import { findPitfalls } from '@lvs/checks/rules'
 import { type Deadline, exitCodes, type Values } from '@lvs/plugin'
 import { asksFor, type Result, startDeadline } from '@lvs/plugin/runner'
 import { quote } from '@lvs/plugin/text'
@@ -87,7 +87,7 @@ async function tryScript(
   }
   const { path } = launch.value
   const rest: readonly string[] = script.words.slice(1)
-  const traps = await findTraps(
+  const pitfalls = await findPitfalls(
     launch.value.usesShell ? script : { ...script, words: [path, ...rest] },
     version,
     probes,
@@ -100,7 +100,7 @@ async function tryScript(
   )
   const source: string = [...texts, ...rest.filter((_, at) => rest[at - 1] === '-c')].join('\n')
   const stops: boolean =
-    traps.some(({ rule }) => rule === 'script-stops-keepalived') || mayStop(launch.value.argv, source)
+    pitfalls.some(({ rule }) => rule === 'script-stops-keepalived') || mayStop(launch.value.argv, source)
   if (stops && !options['may-stop-keepalived'])
     return failure(
       'denied',
@@ -114,7 +114,7 @@ async function tryScript(
   if (!run.ok) return run
   const hasFailed: boolean = !hasSucceeded(script, launch.value, run.value)
   const differences: string[] = listDifferences(launch.value, source, hasFailed, process.env)
-  return success(renderRun(script, launch.value, run.value, traps, differences))
+  return success(renderRun(script, launch.value, run.value, pitfalls, differences))
 }
 
 /** The keepalived of this file, if it runs. It fails if a script would see another host there. */

@@ -47,7 +47,7 @@ export function renderRun(
   script: CheckingScript,
   launch: Launch,
   run: ScriptRun,
-  traps: readonly HostDiagnostic[],
+  pitfalls: readonly HostDiagnostic[],
   differences: readonly string[],
 ): Result {
   const { name, mark, words, timeout } = script
@@ -70,7 +70,7 @@ export function renderRun(
     ...section('Output, which keepalived discards:', listOutput(run)),
     ...section(
       'Known traps:',
-      traps.flatMap(({ text, hint = [] }) => [
+      pitfalls.flatMap(({ text, hint = [] }) => [
         formatPhrase(text),
         ...hint.map(each => `hint: ${formatAction(each)}`),
       ]),

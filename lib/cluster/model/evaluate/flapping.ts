@@ -19,7 +19,7 @@ const takeover = 20
 const slack = 5
 
 /** These troubles in the log are the same fault. */
-const troublesOf = new Map([
+const logErrorsOf = new Map([
   ['slow script', 'log-errors:script-slow'],
   ['crash', 'log-errors:unclean-end'],
 ])
@@ -70,7 +70,7 @@ export function judgeFlapping(facts: Facts): Problem[] {
     values: { ...busiest.values, cause: main.kind },
     // The other logs have been read already.
     actions: main.kind === 'no adverts' && areAllKnown ? [...advice.slice(0, 1), checkSwitch] : advice,
-    explains: (busiest.explains ?? []).concat(troublesOf.get(main.kind) ?? []),
+    explains: (busiest.explains ?? []).concat(logErrorsOf.get(main.kind) ?? []),
   }
   return [problem]
 }

@@ -7,8 +7,8 @@ import {
   parseArpingHelp,
   parseIputilsVersion,
 } from '../../../../lib/checks/parsers/arp/arping.ts'
+import { explainArpFailure } from '../../../../lib/checks/parsers/arp/failure.ts'
 import { macsOf } from '../../../../lib/checks/parsers/arp/round.ts'
-import { explainTrouble } from '../../../../lib/checks/parsers/arp/trouble.ts'
 
 /** The output of the programs in a LAN of network namespaces. */
 const capture = (name: string) =>
@@ -45,7 +45,7 @@ describe.each(kinds)('arping of %s', kind => {
   test('without permission arping does not send a request', () => {
     const output = capture(`${kind}/not-permitted`)
     expect(parseArping(output)).toBeUndefined()
-    expect(explainTrouble(output, 'eth0')?.kind).toBe('denied')
+    expect(explainArpFailure(output, 'eth0')?.kind).toBe('denied')
   })
 })
 
@@ -64,7 +64,7 @@ test.each([
 })
 
 test('a missing interface', () => {
-  expect(explainTrouble(capture('iputils/no-interface'), 'eth9')).toEqual({
+  expect(explainArpFailure(capture('iputils/no-interface'), 'eth9')).toEqual({
     kind: 'no-interface',
     text: expect.stringContaining('eth9'),
   })

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
+import { explainArpFailure } from '../../../../lib/checks/parsers/arp/failure.ts'
 import { joinRounds, parseNdisc } from '../../../../lib/checks/parsers/arp/ndisc6.ts'
-import { explainTrouble } from '../../../../lib/checks/parsers/arp/trouble.ts'
 
 const capture = (name: string) =>
   readFileSync(fileURLToPath(new URL(`../../../fixtures/arp/ndisc6/${name}.txt`, import.meta.url)), 'utf8')
@@ -21,7 +21,7 @@ test('no host answers: the round has no answers', () => {
 
 test('without permission ndisc6 does not send a solicitation', () => {
   expect(parseNdisc(capture('not-permitted'))).toBeUndefined()
-  expect(explainTrouble(capture('not-permitted'), 'eth0')?.kind).toBe('denied')
+  expect(explainArpFailure(capture('not-permitted'), 'eth0')?.kind).toBe('denied')
 })
 
 test('three calls become one round of three requests', () => {

@@ -12,8 +12,8 @@ import {
 import { nameError } from '../../../../lib/checks/parsers/foreign/errors.ts'
 import { admitOfKeepalived } from '../../../../lib/checks/parsers/foreign/keepalived.ts'
 import { phrases, splitList } from '../../../../lib/checks/parsers/foreign/known.ts'
+import { admitLine, findLogErrors } from '../../../../lib/checks/parsers/log/errors.ts'
 import { followTracking } from '../../../../lib/checks/parsers/log/tracking.ts'
-import { admitLine, findTroubles } from '../../../../lib/checks/parsers/log/troubles.ts'
 import { errors, expectNoLeak, keepalivedLines, plant, secrets } from '../../../security/secrets/plant.ts'
 
 test.each([
@@ -114,7 +114,7 @@ test.each(keepalivedLines)('the stored form of %j shows the same trouble', templ
   } as const
   const stored = { ...line, text: admitLine(line) }
   expect(stored.text).not.toContain('sesame')
-  expect(findTroubles([stored])).toEqual(findTroubles([line]))
+  expect(findLogErrors([stored])).toEqual(findLogErrors([line]))
   expect(followTracking([stored], 0).refused).toEqual(followTracking([line], 0).refused)
 })
 

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { parseJournal } from '../../../../lib/checks/parsers/log/parse-journal.ts'
 import { parseText } from '../../../../lib/checks/parsers/log/parse-text.ts'
 import { formats, type Message } from './formats.ts'
-import { findTroubles } from './support.ts'
+import { findLogErrors } from './support.ts'
 
 const folder = new URL('../../../fixtures/log/formats/', import.meta.url)
 const read = (name: string) => readFileSync(new URL(name, folder), 'utf8')
@@ -69,7 +69,7 @@ test('a fault in any format, cut or mangled, is found or reported as unclear', (
       log.match(/(?<=[ "=])(?:Keepalived\w*|keepalived.service|3f2a9c1b77de)(?=[[" \n])/g)
     fc.pre(text.includes(crash) && String(tags(text)) === String(tags(whole)))
     const { lines, begins, unclear } = parseText(text, clock)
-    expect(findTroubles(lines).length > 0 || unclear !== undefined || begins === undefined, text).toBe(true)
+    expect(findLogErrors(lines).length > 0 || unclear !== undefined || begins === undefined, text).toBe(true)
   })
   fc.assert(property, { numRuns: 1_000 })
 })

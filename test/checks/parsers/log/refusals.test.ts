@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { clock, findTroubles, line } from './support.ts'
+import { clock, findLogErrors, line } from './support.ts'
 
 type Case = readonly [text: string, id: string]
 
@@ -57,7 +57,7 @@ const since233: readonly Case[] = [
 const nameless: readonly Case[] = [['expected 1 VIPs but received 2', 'other-vips']]
 
 test.each([...until232, ...nameless])('%s', (text, id) => {
-  const [trouble, ...others] = findTroubles([line(`(VI_1) ${text}`)])
+  const [trouble, ...others] = findLogErrors([line(`(VI_1) ${text}`)])
   expect(others).toEqual([])
   expect(trouble).toMatchObject({ id, text: expect.stringContaining('VI_1') })
   expect(`${trouble?.text}${trouble?.hint}`).not.toContain('undefined')
@@ -66,7 +66,7 @@ test.each([...until232, ...nameless])('%s', (text, id) => {
 describe('since 2.3.3 the sender is named', () => {
   test.each(since233)('%s', (text, id) => {
     const sender = '192.0.2.3'
-    const [trouble, ...others] = findTroubles([line(`(VI_1) ${text}`)])
+    const [trouble, ...others] = findLogErrors([line(`(VI_1) ${text}`)])
     expect(others).toEqual([])
     expect(trouble).toMatchObject({ id, sender, text: expect.stringContaining(sender) })
     expect(`${trouble?.text}${trouble?.hint}`).not.toContain('undefined')
@@ -74,13 +74,13 @@ describe('since 2.3.3 the sender is named', () => {
 
   test.each(since233)('with IPv6: %s', (text, id) => {
     const sender = 'fe80::5054:ff:fe12:3456'
-    const [trouble] = findTroubles([line(`(VI_1) ${text.replaceAll('192.0.2.3', sender)}`)])
+    const [trouble] = findLogErrors([line(`(VI_1) ${text.replaceAll('192.0.2.3', sender)}`)])
     expect(trouble).toMatchObject({ id, sender, text: expect.stringContaining(sender) })
   })
 })
 
 test('a sender that is not an address is not used', () => {
-  const [trouble] = findTroubles([line('(VI_1) received an invalid passwd from $(reboot)!')])
+  const [trouble] = findLogErrors([line('(VI_1) received an invalid passwd from $(reboot)!')])
   expect(trouble).toMatchObject({ id: 'passwords-differ' })
   expect(trouble?.sender).toBeUndefined()
   expect(`${trouble?.text}${trouble?.hint}`).not.toContain('reboot')
@@ -103,7 +103,7 @@ describe('the interface in a command', () => {
       '/bin/INTERFACE',
     ],
   ] as const)('%s', (_, text, interfaces, expected) => {
-    const [trouble] = findTroubles([line(text)], {
+    const [trouble] = findLogErrors([line(text)], {
       now: clock.now,
       interfaces: new Map<string, string>(interfaces),
     })

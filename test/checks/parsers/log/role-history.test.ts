@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
+import { findLogErrors, logErrorKinds } from '../../../../lib/checks/parsers/log/errors.ts'
 import type { LogLine } from '../../../../lib/checks/parsers/log/event.ts'
 import { withoutVainStarts } from '../../../../lib/checks/parsers/log/reloads.ts'
 import { followRoles } from '../../../../lib/checks/parsers/log/role-history.ts'
 import { findServerChanges } from '../../../../lib/checks/parsers/log/server-changes.ts'
 import { stateLine } from '../../../../lib/checks/parsers/log/state-lines.ts'
 import { findTransitions } from '../../../../lib/checks/parsers/log/transitions.ts'
-import { findTroubles, troubleKinds } from '../../../../lib/checks/parsers/log/troubles.ts'
 import { linesOf, scenesOf, versions } from '../../../oracle/versions/logs.ts'
 import { line, timed } from './support.ts'
 
@@ -68,10 +68,10 @@ describe.each(versions)('the logs of keepalived %s', version => {
   })
 
   test('the lines about states are enough for all roles and lasting faults', () => {
-    const ids = troubleKinds.flatMap(({ id, lasts }) => (lasts === 'until ended' ? id : []))
+    const ids = logErrorKinds.flatMap(({ id, lasts }) => (lasts === 'until ended' ? id : []))
     const statesOf = (lines: readonly LogLine[]) => ({
       roles: findTransitions(lines),
-      faults: findTroubles(lines).flatMap(({ id, subject }) => (ids.includes(id) ? `${id} ${subject}` : [])),
+      faults: findLogErrors(lines).flatMap(({ id, subject }) => (ids.includes(id) ? `${id} ${subject}` : [])),
     })
     for (const scene of scenesOf(version))
       for (const host of ['d1', 'd2'] as const) {

@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest'
 import { isNewer } from '../../../../lib/checks/parsers/keepalived/version.ts'
 import { linesOf, versions } from '../../../oracle/versions/logs.ts'
-import { findTroubles, line } from './support.ts'
+import { findLogErrors, line } from './support.ts'
 
 const hour = 3600
 
 /** Troubles some seconds after a recording, of both directors. `?`: keepalived would not log that they are over. */
-function troublesOf(version: string, scene: string, secondsLater: number): string[][] {
+function logErrorsOf(version: string, scene: string, secondsLater: number): string[][] {
   return (['d1', 'd2'] as const).map(host => {
     const lines = linesOf(version, scene, host)
     const now = (lines.at(-1)?.time ?? 0) + secondsLater * 1000
     const nothingRecent = secondsLater >= hour ? new Set<never>() : undefined
-    return findTroubles(lines, { now }, nothingRecent).map(({ id, unsure }) => `${id}${unsure ? '?' : ''}`)
+    return findLogErrors(lines, { now }, nothingRecent).map(({ id, unsure }) => `${id}${unsure ? '?' : ''}`)
   })
 }
 
@@ -28,7 +28,7 @@ describe.each(versions)('keepalived %s', version => {
     'link-up-again',
     'script-succeeds-again',
   ])('%s: nothing is reported eight seconds later', scene => {
-    expect(troublesOf(version, scene, 8)).toEqual([[], []])
+    expect(logErrorsOf(version, scene, 8)).toEqual([[], []])
   })
 
   test.each([
@@ -37,8 +37,8 @@ describe.each(versions)('keepalived %s', version => {
     ['advert-int', 'advert-int-differs'],
     ['version', 'version-differs'],
   ])('%s: both directors report it, and the newer versions keep it in mind', (scene, id) => {
-    expect(troublesOf(version, scene, 0)).toEqual([[id], [id]])
-    expect(troublesOf(version, scene, 3 * hour)).toEqual(isSince233 ? [[`${id}?`], [`${id}?`]] : [[], []])
+    expect(logErrorsOf(version, scene, 0)).toEqual([[id], [id]])
+    expect(logErrorsOf(version, scene, 3 * hour)).toEqual(isSince233 ? [[`${id}?`], [`${id}?`]] : [[], []])
   })
 
   test.each([
@@ -47,17 +47,17 @@ describe.each(versions)('keepalived %s', version => {
     ['config-missing-brace', 'config-braces'],
     ['config-missing', 'config-missing'],
   ])('%s: it lasts, however old its line is', (scene, id) => {
-    expect(troublesOf(version, scene, 72 * hour)).toEqual([[id], []])
+    expect(logErrorsOf(version, scene, 72 * hour)).toEqual([[id], []])
   })
 
   test('an event is forgotten', () => {
-    expect(troublesOf(version, 'child-killed', 0)).toEqual([['child-died'], []])
-    expect(troublesOf(version, 'child-killed', hour)).toEqual([[], []])
+    expect(logErrorsOf(version, 'child-killed', 0)).toEqual([['child-died'], []])
+    expect(logErrorsOf(version, 'child-killed', hour)).toEqual([[], []])
   })
 
   test('another cluster takes over the VRID since 2.3.3, and is rejected before', () => {
     const id = isSince233 ? 'other-vips' : 'vrid-taken'
-    expect(troublesOf(version, 'stranger-higher', 0)).toEqual([[id], [id]])
+    expect(logErrorsOf(version, 'stranger-higher', 0)).toEqual([[id], [id]])
   })
 })
 
@@ -66,7 +66,7 @@ describe('adverts that keepalived 2.2.7 rejects', () => {
   const at = (second: number, text: string) => line(text, { time: from + second * 1000 })
   const rejected = (second: number) => at(second, '(VI_1) received an invalid passwd!')
   const idsAt = (second: number, lines: readonly ReturnType<typeof at>[], interval = 1) =>
-    findTroubles(lines, { now: from + second * 1000, intervals: new Map([['VI_1', interval]]) }).map(
+    findLogErrors(lines, { now: from + second * 1000, intervals: new Map([['VI_1', interval]]) }).map(
       ({ id }) => id,
     )
 
@@ -85,7 +85,7 @@ describe('adverts that keepalived 2.2.7 rejects', () => {
     expect(idsAt(200, lines)).toEqual([])
   })
   test('the same fault a day later is a new one', () => {
-    const [trouble] = findTroubles([rejected(0), rejected(86_400)])
+    const [trouble] = findLogErrors([rejected(0), rejected(86_400)])
     expect(trouble).toMatchObject({ count: 1, since: from + 86_400_000 })
     expect(idsAt(86_400 + 15, [rejected(0), rejected(86_400)])).toEqual([])
   })
@@ -113,7 +113,7 @@ describe('adverts that keepalived 2.3.3 rejects', () => {
       at(2, '(VI_GATEWAY) wrong VRRP version from 198.51.100.2. Received 2 and expect 3'),
       ...[5, 9, 13, 17].map(second => at(second, '(VI_GATEWAY) Receive advertisement timeout')),
     ]
-    const idsAt = (second: number) => findTroubles(lines, { now: second * 1000 }).map(({ id }) => id)
+    const idsAt = (second: number) => findLogErrors(lines, { now: second * 1000 }).map(({ id }) => id)
     expect(idsAt(25)).toEqual(['version-differs'])
     expect(idsAt(30)).toEqual([])
   })
@@ -124,17 +124,17 @@ describe('adverts that keepalived 2.3.3 rejects', () => {
       line('(VI_WEB) Master received advert from 192.0.2.66 with higher priority 200, ours 150'),
       line('(VI_GATEWAY) Master received advert from 198.51.100.3 with higher priority 200, ours 150'),
     ]
-    expect(findTroubles(lines)).toMatchObject([{ id: 'other-vips', sender: '192.0.2.66' }])
+    expect(findLogErrors(lines)).toMatchObject([{ id: 'other-vips', sender: '192.0.2.66' }])
   })
 
   test('an accepted advert of the same sender is the end', () => {
-    expect(findTroubles([...refused, accept('192.0.2.3')])).toEqual([])
+    expect(findLogErrors([...refused, accept('192.0.2.3')])).toEqual([])
   })
   test('an accepted advert of another sender is not', () => {
-    expect(findTroubles([...refused, accept('192.0.2.2')])).toMatchObject([{ sender: '192.0.2.3' }])
+    expect(findLogErrors([...refused, accept('192.0.2.2')])).toMatchObject([{ sender: '192.0.2.3' }])
   })
   test('a reload is the end', () => {
-    expect(findTroubles([...refused, line('Reloading ...')])).toEqual([])
+    expect(findLogErrors([...refused, line('Reloading ...')])).toEqual([])
   })
 })
 
@@ -144,8 +144,8 @@ test('a BACKUP that logs details shows that the sender is still there', () => {
     line('(VI_1) received an invalid passwd from 192.0.2.66!', { time: 1_000 }),
     line('(VI_1) master changed from 192.0.2.1 to 192.0.2.66', { time: 11_000 }),
   ]
-  expect(findTroubles(lines, { now: 20_000 })).toHaveLength(1)
-  expect(findTroubles(lines.slice(0, 2), { now: 20_000 })).toEqual([])
+  expect(findLogErrors(lines, { now: 20_000 })).toHaveLength(1)
+  expect(findLogErrors(lines.slice(0, 2), { now: 20_000 })).toEqual([])
 })
 
 describe('a MASTER with another number of VIPs', () => {
@@ -154,11 +154,11 @@ describe('a MASTER with another number of VIPs', () => {
     line('(VI_1) Entering BACKUP STATE', { time: 1_000 }),
   ]
   test('is named by the line before', () => {
-    const found = findTroubles([...lines, line('(VI_1) expected 2 VIPs but received 1', { time: 2_000 })])
+    const found = findLogErrors([...lines, line('(VI_1) expected 2 VIPs but received 1', { time: 2_000 })])
     expect(found).toMatchObject([{ id: 'other-vips', sender: '192.0.2.66' }])
   })
   test('is unknown if that line is older, because the MASTER may have changed', () => {
-    const found = findTroubles([...lines, line('(VI_1) expected 2 VIPs but received 1', { time: 60_000 })])
+    const found = findLogErrors([...lines, line('(VI_1) expected 2 VIPs but received 1', { time: 60_000 })])
     expect(found).toMatchObject([{ id: 'other-vips', sender: undefined }])
   })
 })

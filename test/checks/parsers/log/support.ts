@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
+import { findLogErrors as find } from '../../../../lib/checks/parsers/log/errors.ts'
 import type { LogLine } from '../../../../lib/checks/parsers/log/event.ts'
 import { parseText } from '../../../../lib/checks/parsers/log/parse-text.ts'
-import { findTroubles as find } from '../../../../lib/checks/parsers/log/troubles.ts'
 import { formatHint } from '../../../../lib/plugin/result/action.ts'
 import { formatPhrase } from '../../../../lib/plugin/result/phrase.ts'
 
@@ -15,7 +15,7 @@ export function linesOf(scenario: string, director = 'd1'): readonly LogLine[] {
 }
 
 /** The troubles as the check prints them. */
-export function findTroubles(...given: Parameters<typeof find>) {
+export function findLogErrors(...given: Parameters<typeof find>) {
   return find(...given).map(each => ({ ...each, text: formatPhrase(each.text), hint: formatHint(each.hint) }))
 }
 

@@ -2,8 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { explainPingError } from '../../../../lib/checks/parsers/ping/failure.ts'
 import { type PingOutput, parsePingOutput } from '../../../../lib/checks/parsers/ping/output.ts'
-import { explainPingError } from '../../../../lib/checks/parsers/ping/trouble.ts'
 import { hintWith } from '../../../support/hint.ts'
 
 const folder = fileURLToPath(new URL('../../../fixtures/ping/', import.meta.url))

@@ -12,9 +12,9 @@ import { failure, type Outcome } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { HostDiagnostic } from '../rules.ts'
 import { accountsOf, hasMembers, lintAccounts, runsAsRoot } from './accounts.ts'
+import { lintPitfalls } from './pitfalls.ts'
 import { lintScripts } from './scripts.ts'
 import { lintSecurity } from './security.ts'
-import { lintTraps } from './traps.ts'
 
 /** Where keepalived finds its scripts and users: on the host, in a container that does not run, or in `/proc/PID/root`. */
 export type FilePlace = 'host' | 'stopped container' | (string & {})
@@ -87,7 +87,7 @@ async function lintWith(model: Model, probes: Probes, deadline: Deadline): Promi
   return [
     ...(await lintKeyFiles(model, describeFile)),
     ...(await lintScripts(model, describeFile, powers.runsAsRoot)),
-    ...(await lintTraps(model, { ...probes, describeFile }, powers.runsAsRoot)),
+    ...(await lintPitfalls(model, { ...probes, describeFile }, powers.runsAsRoot)),
     ...(await lintSecurity(model, describeFile, powers)),
     ...(await lintAccounts(model, has)),
   ]

@@ -54,7 +54,7 @@ function reportAbsence(view: DirectorView, reading: KeepalivedReading): Finding 
  */
 function hintToStart(view: DirectorView, other: number | undefined): Action[] {
   if (isWithoutModule(view)) return [keepModules(runCommand(['modprobe ip_vs', daemon.start]), ['ip_vs'])]
-  if (hasTrouble(view, 'gave-up'))
+  if (hasLogError(view, 'gave-up'))
     return [inspect('Find the error', daemon.lint), runAfter('Fix it, then', daemon.start)]
   const start = runCommand(daemon.start)
   if (other === undefined && mayHaveNone(view))
@@ -69,7 +69,7 @@ function mayHaveNone({ facts: { expected, ipvs } }: DirectorView): boolean {
   return !expected.ok && expected.kind === 'missing' && ipvs?.ok === true && ipvs.value.services > 0
 }
 
-function hasTrouble({ log }: DirectorView, expected: string): boolean {
+function hasLogError({ log }: DirectorView, expected: string): boolean {
   return [...(log?.troubles ?? []), ...(log?.lasting ?? [])].some(({ id }) => id === expected)
 }
 
@@ -81,10 +81,10 @@ function describeEnding(view: DirectorView, stale: number | undefined): Values &
   const { facts, log } = view
   if (stale !== undefined)
     return { ending: 'unclean', how: `: it did not shut down cleanly (stale pid file, process ${stale})` }
-  if (hasTrouble(view, 'gave-up'))
+  if (hasLogError(view, 'gave-up'))
     return { ending: 'unknown', how: ': it ended after an error, according to the log' }
   const last = log?.reloads.at(-1)
-  if (hasTrouble(view, 'ipvs-missing') || last?.kind !== 'stop' || last.time === undefined)
+  if (hasLogError(view, 'ipvs-missing') || last?.kind !== 'stop' || last.time === undefined)
     return { ending: 'unknown', how: '' }
   const seconds = (facts.now - last.time) / 1000
   const how = `: it was stopped ${describeAge(seconds)} ago, according to the log`

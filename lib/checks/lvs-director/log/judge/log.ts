@@ -5,8 +5,8 @@ import { describeAge } from '#core/days.ts'
 import { joinAbout, joinAlike, type ProblemFacts } from '#core/finding.ts'
 import { sumOf } from '#core/lists.ts'
 import type { Finding } from '#findings.ts'
-import type { Trouble, Unread } from '#parsers/log/event.ts'
-import { aboutTrouble } from '#parsers/log/troubles.ts'
+import { aboutLogError } from '#parsers/log/errors.ts'
+import type { LogError, Unread } from '#parsers/log/event.ts'
 import { aboutInstances, type DirectorView, findAwaitedScript } from '../../director-view.ts'
 import { limitsOf } from '../../options.ts'
 import type { DirectorRule } from '../../rules.ts'
@@ -29,7 +29,7 @@ export function judgeLog(view: DirectorView, reported: readonly Finding[]): Find
   const down = new Set(view.instances.flatMap(({ downInterfaces }) => downInterfaces))
   const priorities = judgePriorities(view)
   const ofLinks = [...priorities, ...reported.filter(({ rule }) => rule === 'bond-link-lost')]
-  const isReported = ({ id, state: deserved, subject, logged = [] }: Trouble) =>
+  const isReported = ({ id, state: deserved, subject, logged = [] }: LogError) =>
     (skipsOnPurpose(view) && logged.some(said => said.includes(skippedFile))) ||
     // A process that dies again and again is worse than its last restart.
     (id === 'child-died' && deserved !== 'critical' && rules.has('child-respawning')) ||
@@ -43,7 +43,7 @@ export function judgeLog(view: DirectorView, reported: readonly Finding[]): Find
     (id === 'link-down' && rules.has('interface-down') && down.has(subject ?? ''))
   const found = [
     ...judgeLasting(view, log, isReported),
-    ...judgeTroubles(view, log, isReported),
+    ...judgeLogErrors(view, log, isReported),
     ...judgeAdvice(view, log),
     ...priorities,
     judgeFlapping(view, log),
@@ -112,12 +112,12 @@ const reportedElsewhere = ['script-failed', 'other-vips', 'fault-cause', 'tracki
 function judgeLasting(
   view: DirectorView,
   { lasting = [] }: LogFacts,
-  isReported: (trouble: Trouble) => boolean,
+  isReported: (logError: LogError) => boolean,
 ): Finding[] {
   const { now, senders = [] } = view.facts
-  return lasting.flatMap(trouble => {
-    const { id, subject, sender, since = now, unsure } = trouble
-    if (reportedElsewhere.includes(id) || isReported(trouble)) return []
+  return lasting.flatMap(logError => {
+    const { id, subject, sender, since = now, unsure } = logError
+    if (reportedElsewhere.includes(id) || isReported(logError)) return []
     const seconds = (now - since) / 1000
     const age = describeAge(seconds)
     const isSame = (name: string) => name === subject?.split(' ')[0]
@@ -126,18 +126,18 @@ function judgeLasting(
     const isTroubled = lasting.some(other => other.id === 'two-masters' && isSame(other.subject ?? ''))
     const isSure = unsure !== true || found?.hasVips === true || isTroubled
     const values = { seconds: Math.round(seconds), lasts: isSure ? 'yes' : 'maybe' }
-    if (isSure) return reportTrouble(view, trouble, `for ${age}`, { state: stateOf(trouble), values })
+    if (isSure) return reportLogError(view, logError, `for ${age}`, { state: stateOf(logError), values })
     // Other multicast packets may arrive too, so these prove nothing.
     if (found?.hasVips === false && found.sends !== true) return []
     const when = `logged ${age} ago, it may be over`
-    return reportTrouble(view, trouble, when, { state: 'WARNING', values, actions: findOut })
+    return reportLogError(view, logError, when, { state: 'WARNING', values, actions: findOut })
   })
 }
 
-function judgeTroubles(
+function judgeLogErrors(
   view: DirectorView,
   log: LogFacts,
-  isReported: (trouble: Trouble) => boolean,
+  isReported: (logError: LogError) => boolean,
 ): Finding[] {
   const { facts, options } = view
   const window = describeWindow(view, log)
@@ -152,14 +152,15 @@ function judgeTroubles(
     ]
   }
   return listErrors(log)
-    .filter(trouble => !isReported(trouble))
-    .map(trouble => {
+    .filter(logError => !isReported(logError))
+    .map(logError => {
       // --errors-critical applies to all of them. Without it, a trouble may be CRITICAL by itself.
-      const deserved = options['errors-critical'] === undefined ? worst([stateOf(trouble), verdict]) : verdict
-      const { count: times, time } = trouble
+      const deserved =
+        options['errors-critical'] === undefined ? worst([stateOf(logError), verdict]) : verdict
+      const { count: times, time } = logError
       const values = { times, seconds: time && Math.round((facts.now - time) / 1000) }
-      const when = describeTimes(trouble, facts.now, window)
-      return reportTrouble(view, trouble, when, { state: deserved, values, details })
+      const when = describeTimes(logError, facts.now, window)
+      return reportLogError(view, logError, when, { state: deserved, values, details })
     })
 }
 
@@ -167,9 +168,9 @@ function judgeTroubles(
 function judgeAdvice(view: DirectorView, log: LogFacts): Finding[] {
   return log.troubles
     .filter(({ state }) => state === 'advice')
-    .map(trouble => {
-      const when = describeTimes(trouble, view.facts.now, describeWindow(view, log))
-      return reportTrouble(view, trouble, when, { state: 'advice', values: { times: trouble.count } })
+    .map(logError => {
+      const when = describeTimes(logError, view.facts.now, describeWindow(view, log))
+      return reportLogError(view, logError, when, { state: 'advice', values: { times: logError.count } })
     })
 }
 
@@ -184,17 +185,17 @@ function judgeRepeated(view: DirectorView, log: LogFacts): Finding[] {
   })
 }
 
-const stateOf = ({ state }: Trouble) => (state === 'critical' ? 'CRITICAL' : 'WARNING')
+const stateOf = ({ state }: LogError) => (state === 'critical' ? 'CRITICAL' : 'WARNING')
 
 /** @param when the words in parentheses */
-function reportTrouble(
+function reportLogError(
   view: DirectorView,
-  trouble: Trouble,
+  logError: LogError,
   when: string,
   facts: ProblemFacts<(typeof logRules)['log-errors']>,
 ): Finding {
-  const { id, text, subject, sender, logged } = trouble
-  const named = aboutTrouble(trouble)
+  const { id, text, subject, sender, logged } = logError
+  const named = aboutLogError(logError)
   const instances = view.instances.filter(({ expected }) => named.instances?.includes(expected.name))
   // The lines that name an instance are about its adverts, and so about all its VIPs.
   const about = joinAbout([named, aboutInstances(instances)])
@@ -202,9 +203,9 @@ function reportTrouble(
   return report('log-errors', say`${text} (${when})`, {
     variant: id,
     // The log shows the error, but not whether clients fail now.
-    clients: trouble.state === 'critical' || id === 'no-destination' ? 'unknown' : undefined,
+    clients: logError.state === 'critical' || id === 'no-destination' ? 'unknown' : undefined,
     about,
-    actions: trouble.hint,
+    actions: logError.hint,
     ...facts,
     values: { subject: isNamed ? undefined : subject, sender, logged: logged?.join(', '), ...facts.values },
   })
@@ -212,7 +213,7 @@ function reportTrouble(
 
 /** `logged 4 times within 15 min, last 60 s ago`, `logged 60 s ago`, or `logged` if the lines have no time. */
 function describeTimes(
-  { count: times, time }: Pick<Trouble, 'count' | 'time'>,
+  { count: times, time }: Pick<LogError, 'count' | 'time'>,
   now: number,
   window: string,
 ): string {

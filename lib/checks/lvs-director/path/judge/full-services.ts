@@ -3,7 +3,7 @@ import { daemon, inspect, runAfter } from '#core/action.ts'
 import { aboutAll } from '#core/finding.ts'
 import { shortenKey } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
-import { aboutTrouble } from '#parsers/log/troubles.ts'
+import { aboutLogError } from '#parsers/log/errors.ts'
 import { type DirectorView, holdsVips, ifServing } from '../../director-view.ts'
 import type { FullService } from '../facts.ts'
 import { report } from '../rules.ts'
@@ -23,7 +23,7 @@ export function judgeFullServices(view: DirectorView): Finding[] {
   const rejected = new Set(
     view.log?.troubles
       .filter(({ id, time = 0 }) => id === 'no-destination' && now - time < maxRejectionAge)
-      .flatMap(each => aboutTrouble(each).services ?? []),
+      .flatMap(each => aboutLogError(each).services ?? []),
   )
   // A standby only has copies of the connections, so a doubt about them helps nobody.
   const full = (path?.full ?? []).filter(({ state }) => state === 'full' || holdsVips(view))

@@ -6,8 +6,8 @@ import { describeAge } from '#core/days.ts'
 import type { Observed } from '#core/observed.ts'
 import { placeholder } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
-import type { Trouble } from '#parsers/log/event.ts'
-import { aboutFaultCause } from '#parsers/log/fault-troubles.ts'
+import type { LogError } from '#parsers/log/event.ts'
+import { aboutFaultCause } from '#parsers/log/fault-errors.ts'
 import {
   aboutInstances,
   allowForChange,
@@ -58,7 +58,7 @@ export function judgeFaults(view: DirectorView): Finding[] {
   ]
 }
 
-function reportFault(cause: Trouble | undefined, users: readonly InstanceView[]): Finding {
+function reportFault(cause: LogError | undefined, users: readonly InstanceView[]): Finding {
   const pronoun = plural(users.length, 'it', 'they')
   const why =
     cause === undefined ? `, according to the log, so ${pronoun} cannot become MASTER` : say`: ${cause.text}`
@@ -79,7 +79,7 @@ const atOnce = 2_000
 function findCause(
   { log, expected }: DirectorView,
   { expected: { name }, log: logged }: InstanceView,
-): Trouble | undefined {
+): LogError | undefined {
   const members = expected?.groups?.find(each => each.members.includes(name))?.members ?? [name]
   const { time: began = 0 } = logged?.last ?? {}
   return log?.lasting?.find(

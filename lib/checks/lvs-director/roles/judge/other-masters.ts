@@ -4,8 +4,8 @@ import { addressesOf, vipsOf } from '#core/address.ts'
 import { describeAge } from '#core/days.ts'
 import { hostAt } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
-import type { Trouble } from '#parsers/log/event.ts'
-import { compareFiles } from '#parsers/log/rejection-troubles.ts'
+import type { LogError } from '#parsers/log/event.ts'
+import { compareFiles } from '#parsers/log/rejection-errors.ts'
 import { aboutInstances, type DirectorView, type InstanceView } from '../../director-view.ts'
 import type { VipElsewhere } from '../facts.ts'
 import { report } from '../rules.ts'
@@ -22,12 +22,12 @@ const settling = 10
  */
 export function judgeOtherMasters(view: DirectorView): Finding[] {
   return view.instances.flatMap(instance => {
-    const trouble = view.log && findOtherVips(instance.expected, view.log)
-    if (trouble === undefined) return []
+    const logError = view.log && findOtherVips(instance.expected, view.log)
+    if (logError === undefined) return []
     const lost = findLostVips(view, instance)
-    if (lost.length === 0) return adviseComparison(view, instance, trouble)
+    if (lost.length === 0) return adviseComparison(view, instance, logError)
     const { name, interface: device = 'INTERFACE', routerId } = instance.expected
-    const { sender } = trouble
+    const { sender } = logError
     const about = { instances: [name], vips: lost }
     // Another host has some of the VIPs, so it belongs to this cluster.
     if (listVipsAnsweredBy('another host', view, [instance]).length > 0) {
@@ -35,7 +35,7 @@ export function judgeOtherMasters(view: DirectorView): Finding[] {
       return [report('vrid-taken', text, { about, actions: [compare] })]
     }
     const vrid = routerId === undefined ? 'the VRID' : `VRID ${routerId}`
-    const text = say`${nameSender(trouble)} has taken over ${vrid} of ${name}, but not its VIPs: no host answers for ${joinWords(lost)}`
+    const text = say`${nameSender(logError)} has taken over ${vrid} of ${name}, but not its VIPs: no host answers for ${joinWords(lost)}`
     const actions = [
       elsewhere(
         fix(`If ${sender ?? 'it'} is not the other director, use a free virtual_router_id on both directors`),
@@ -47,25 +47,25 @@ export function judgeOtherMasters(view: DirectorView): Finding[] {
   })
 }
 
-function nameSender({ sender }: Trouble): Phrase {
+function nameSender({ sender }: LogError): Phrase {
   return sender === undefined ? 'another host' : hostAt(sender)
 }
 
 /** keepalived logs it once, and does not log when the MASTER has got the same VIPs. So it may be over. */
-function adviseComparison({ facts }: DirectorView, instance: InstanceView, trouble: Trouble): Finding[] {
+function adviseComparison({ facts }: DirectorView, instance: InstanceView, logError: LogError): Finding[] {
   if (instance.role !== 'BACKUP') return []
-  const { sender, since = facts.now } = trouble
+  const { sender, since = facts.now } = logError
   const seconds = (facts.now - since) / 1000
-  const text = say`${instance.expected.name} received adverts with other VIPs from ${nameSender(trouble)} ${describeAge(seconds)} ago`
+  const text = say`${instance.expected.name} received adverts with other VIPs from ${nameSender(logError)} ${describeAge(seconds)} ago`
   const values = { sender, seconds: Math.round(seconds) }
   return [report('vips-differ', text, { about: aboutInstances([instance]), values, actions: [compare] })]
 }
 
 /** VIPs for which no host answers, because the MASTER does not have them. */
 export function findLostVips(view: DirectorView, instance: InstanceView): string[] {
-  const trouble = view.log && findOtherVips(instance.expected, view.log)
-  if (trouble === undefined || instance.role !== 'BACKUP' || isExplained(instance)) return []
-  const isRecent = (view.facts.now - (trouble.since ?? 0)) / 1000 < settling
+  const logError = view.log && findOtherVips(instance.expected, view.log)
+  if (logError === undefined || instance.role !== 'BACKUP' || isExplained(instance)) return []
+  const isRecent = (view.facts.now - (logError.since ?? 0)) / 1000 < settling
   return isRecent ? [] : listVipsAnsweredBy('nobody', view, [instance])
 }
 

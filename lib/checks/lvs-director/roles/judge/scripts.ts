@@ -8,7 +8,7 @@ import { describeAge } from '#core/days.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import type { FailingTracker, Observed } from '#core/observed.ts'
 import type { Finding } from '#findings.ts'
-import type { Trouble } from '#parsers/log/event.ts'
+import type { LogError } from '#parsers/log/event.ts'
 import { aboutInstances, type DirectorView, type InstanceView, namesOf } from '../../director-view.ts'
 import { nameAddresses } from '../../words.ts'
 import type { StoppedProgram } from '../facts.ts'
@@ -25,7 +25,8 @@ export function judgeScripts(view: DirectorView): Finding[] {
   const { log, absent, expected, instances } = view
   const failed = log?.lasting?.filter(({ id }) => id === 'script-failed') ?? []
   if (absent) return []
-  const keyOf = (script: Trouble) => `${isOfLeader(script, instances)} ${namesOf(usersOf(script, instances))}`
+  const keyOf = (script: LogError) =>
+    `${isOfLeader(script, instances)} ${namesOf(usersOf(script, instances))}`
   return groupAlike(failed, keyOf).flatMap(scripts => {
     const users = usersOf(scripts[0], instances)
     // After a reload, the log also mentions scripts that no instance tracks any more.
@@ -46,11 +47,11 @@ export function describeScripts({ log, started, instances }: DirectorView): stri
   ]
 }
 
-function isOfLeader(script: Trouble, instances: readonly InstanceView[]): boolean {
+function isOfLeader(script: LogError, instances: readonly InstanceView[]): boolean {
   return instances.some(({ leaderScripts }) => leaderScripts.includes(script))
 }
 
-function usersOf(script: Trouble, instances: readonly InstanceView[]): readonly InstanceView[] {
+function usersOf(script: LogError, instances: readonly InstanceView[]): readonly InstanceView[] {
   return instances.filter(({ failedScripts }) => failedScripts.includes(script))
 }
 
@@ -74,7 +75,7 @@ function adviseStart({ program, hasUnit, unstarted }: StoppedProgram): Hint {
 
 function judgeFailed(
   view: DirectorView,
-  scripts: readonly Trouble[],
+  scripts: readonly LogError[],
   users: readonly InstanceView[],
 ): Finding {
   const { now } = view.facts

@@ -1,8 +1,8 @@
 import { quoteWord } from '@lvs/plugin/text'
 import { daemon, fix, inspect, runCommand } from '#core/action.ts'
+import type { LogErrorKind } from './error-kind.ts'
 import { newProcess } from './reloads.ts'
 import { aboutInterface } from './subjects.ts'
-import type { TroubleKind } from './trouble-kind.ts'
 
 /** From the names in keepalived's log to ours. */
 const childNames: Readonly<Record<string, string>> = { Healthcheck: 'checkers', VRRP: 'VRRP', BFD: 'BFD' }
@@ -39,7 +39,7 @@ export const linkDown = {
 } as const
 
 /** Problems with the processes of keepalived on this host. */
-export const processTroubles: readonly TroubleKind[] = [
+export const processErrors: readonly LogErrorKind[] = [
   {
     id: 'out-of-memory',
     state: 'critical',

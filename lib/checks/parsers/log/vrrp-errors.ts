@@ -1,11 +1,11 @@
 import { type Phrase, say } from '@lvs/plugin/text'
 import { daemon, elsewhere, fix, inspect } from '#core/action.ts'
 import { hostAt } from '#core/phrase.ts'
+import type { LogErrorKind } from './error-kind.ts'
 import { from, instanceName, ofInstance, sender, thisDirector } from './instance-line.ts'
-import { compareOrFind, fromSender } from './rejection-troubles.ts'
+import { compareOrFind, fromSender } from './rejection-errors.ts'
 import { newConfiguration } from './reloads.ts'
 import { aboutVip } from './subjects.ts'
-import type { TroubleKind } from './trouble-kind.ts'
 
 const otherMaster = new RegExp(
   `${newConfiguration.source}|^${instanceName} (?:Entering|master changed from ${sender} to) `,
@@ -15,7 +15,7 @@ const onlyOwner = new RegExp(
 )
 
 /** Other problems between the directors. */
-export const vrrpTroubles: readonly TroubleKind[] = [
+export const vrrpErrors: readonly LogErrorKind[] = [
   {
     // Since 2.3.3 keepalived accepts these adverts. The VIPs are lost if their sender is MASTER and does not have them.
     id: 'other-vips',

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { linesOf } from '../../../oracle/versions/logs.ts'
 import { hmacLines } from './hmac-lines.ts'
-import { findTroubles, line } from './support.ts'
+import { findLogErrors, line } from './support.ts'
 
 test.each(hmacLines)('%s', (text, id) => {
-  const [trouble, ...others] = findTroubles([line(text)])
+  const [trouble, ...others] = findLogErrors([line(text)])
   expect(others).toEqual([])
   expect(trouble).toMatchObject({ id })
   expect(`${trouble?.text}${trouble?.hint}`).not.toMatch(/undefined|hunter2/)
@@ -27,7 +27,7 @@ test.each([
   ['hmac-short-key', ['signature-missing'], ['signing-off']],
 ])('a recording of two directors: %s', (scene, ...expected) => {
   const found = (['d1', 'd2'] as const).map(host =>
-    findTroubles(linesOf('2.4.3', scene, host)).map(({ id }) => id),
+    findLogErrors(linesOf('2.4.3', scene, host)).map(({ id }) => id),
   )
   expect(found).toEqual(expected)
 })

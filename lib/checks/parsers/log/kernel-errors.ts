@@ -1,14 +1,14 @@
 import { quoteWord, say } from '@lvs/plugin/text'
 import { daemon, fix, inspect, runCommand } from '#core/action.ts'
 import { thisHost } from '#core/phrase.ts'
-import { findMemory, findMemoryUser, linkDown, updateKeepalived } from './process-troubles.ts'
+import type { LogErrorKind } from './error-kind.ts'
+import { findMemory, findMemoryUser, linkDown, updateKeepalived } from './process-errors.ts'
 import { aboutInterface, aboutService, aboutVip } from './subjects.ts'
-import type { TroubleKind } from './trouble-kind.ts'
 
 const source = 'kernel'
 
 /** Lines of the kernel that matter to a director. Martian sources do not: with log_martians they fill every log. */
-export const kernelTroubles: readonly TroubleKind[] = [
+export const kernelErrors: readonly LogErrorKind[] = [
   {
     id: 'conntrack-full',
     state: 'critical',

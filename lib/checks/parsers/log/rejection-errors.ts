@@ -1,10 +1,10 @@
 import { type Phrase, say } from '@lvs/plugin/text'
 import { type Action, elsewhere, fix, inspect } from '#core/action.ts'
 import { hostAt } from '#core/phrase.ts'
+import type { LogAction, LogErrorKind } from './error-kind.ts'
 import { from, instanceName, ofInstance, sender } from './instance-line.ts'
 import { newConfiguration } from './reloads.ts'
 import { aboutInstance, aboutInterface } from './subjects.ts'
-import type { LogAction, TroubleKind } from './trouble-kind.ts'
 
 function listen(text: string): LogAction {
   return ({ device }) => inspect(text, `tcpdump -nn -v -c 20 -i ${device} ip proto 112 or ip6 proto 112`)
@@ -61,7 +61,7 @@ const preciseCauses = [
 ]
 
 /** A director rejects the adverts of another one, so both become MASTER. keepalived reports only the first difference. */
-export const rejectionTroubles: readonly TroubleKind[] = [
+export const rejectionErrors: readonly LogErrorKind[] = [
   {
     id: 'vrid-taken',
     ...rejection,

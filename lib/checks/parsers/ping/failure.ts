@@ -2,7 +2,7 @@ import { quoteWord } from '@lvs/plugin/text'
 import { elsewhere, fix, type Hint, inspect, orElse, runCommand } from '#core/action.ts'
 /** Explains why the system's ping failed, from its standard error. Pure. */
 
-export interface PingTrouble {
+export interface PingFailure {
   /** All kinds mean that this host could not ask. `unreachable`: it has no route. */
   readonly kind: 'unresolved' | 'denied' | 'unreachable' | 'malformed'
   /** What happened, without the subject. */
@@ -13,7 +13,7 @@ export interface PingTrouble {
 
 interface Pattern {
   readonly shape: RegExp
-  explain(found: RegExpExecArray, target: string): PingTrouble
+  explain(found: RegExpExecArray, target: string): PingFailure
 }
 
 const readLimit = 2_000
@@ -80,7 +80,7 @@ const patterns: readonly Pattern[] = [
 ]
 
 /** The meaning of the standard error, or undefined if it contains no known message. */
-export function explainPingError(stderr: string, target: string): PingTrouble | undefined {
+export function explainPingError(stderr: string, target: string): PingFailure | undefined {
   const text = stderr.slice(0, readLimit)
   for (const { shape, explain } of patterns) {
     const found = shape.exec(text)

@@ -1,5 +1,5 @@
 /** Why arping, ndisc6 or tcpdump could not do its work, according to its output. */
-export interface Trouble {
+export interface ArpFailure {
   readonly kind: 'denied' | 'down' | 'no-interface' | 'no-arp'
   readonly text: string
 }
@@ -12,7 +12,7 @@ export function lacksPermission(output: string): boolean {
 }
 
 /** @param output stderr and stdout: arping of iputils prints some errors on stdout */
-export function explainTrouble(output: string, device: string): Trouble | undefined {
+export function explainArpFailure(output: string, device: string): ArpFailure | undefined {
   if (lacksPermission(output)) return { kind: 'denied', text: 'this user may not send the requests' }
   if (/no such device|not available|doesn't exist/i.test(output))
     return { kind: 'no-interface', text: `this host has no interface ${device}` }

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import type { LogLine, Trouble } from '../../../../lib/checks/parsers/log/event.ts'
-import { aboutTrouble, troubleKinds } from '../../../../lib/checks/parsers/log/troubles.ts'
+import { aboutLogError, logErrorKinds } from '../../../../lib/checks/parsers/log/errors.ts'
+import type { LogError, LogLine } from '../../../../lib/checks/parsers/log/event.ts'
 import { hmacLines } from './hmac-lines.ts'
-import { findTroubles, line, linesOf } from './support.ts'
+import { findLogErrors, line, linesOf } from './support.ts'
 
-const brief = ({ state, id, count }: Pick<Trouble, 'state' | 'id' | 'count'>) => `${state} ${id} ${count}`
+const brief = ({ state, id, count }: Pick<LogError, 'state' | 'id' | 'count'>) => `${state} ${id} ${count}`
 
 describe('no trouble', () => {
   test.each([
@@ -26,7 +26,7 @@ describe('no trouble', () => {
   ])('%s', (_, scenario, director) => {
     const lines = linesOf(scenario, director)
     expect(lines.length).toBeGreaterThan(7)
-    expect(findTroubles(lines)).toEqual([])
+    expect(findLogErrors(lines)).toEqual([])
   })
 })
 
@@ -69,14 +69,14 @@ const logs: readonly (readonly [string, string, readonly string[], ...string[]])
 ]
 for (const [scenario, director, expected, ...names] of logs) {
   test(`the log of ${scenario} on ${director}`, () => {
-    const troubles = findTroubles(linesOf(scenario, director))
+    const troubles = findLogErrors(linesOf(scenario, director))
     expect(troubles.map(brief)).toEqual(expected)
     for (const name of names) expect(troubles[0]?.text).toContain(name)
   })
 }
 
 test('a trouble has the times of its first and its last line', () => {
-  const [trouble] = findTroubles(linesOf('passwords-differ', 'd2'))
+  const [trouble] = findLogErrors(linesOf('passwords-differ', 'd2'))
   expect(trouble?.since).toBe(Date.parse('2026-11-25T11:11:28Z'))
   expect(trouble?.time).toBe(Date.parse('2026-11-25T11:11:31Z'))
 })
@@ -276,7 +276,7 @@ const singleLines: readonly (readonly [LogLine['source'], string, string, ...str
 ]
 for (const [source, text, expected, ...names] of singleLines) {
   test(`${source}: ${text}`, () => {
-    const troubles = findTroubles([line(text, { source })])
+    const troubles = findLogErrors([line(text, { source })])
     expect(troubles.map(brief)).toEqual([`${expected} 1`])
     for (const name of names) expect(troubles[0]?.text).toContain(name)
   })
@@ -287,13 +287,13 @@ const samePriority =
 
 test('equal priorities are a trouble only if they collide again and again', () => {
   const lines = [line(samePriority), line(samePriority)]
-  expect(findTroubles(lines)).toEqual([])
-  expect(findTroubles([...lines, line(samePriority)]).map(brief)).toEqual(['warning equal-priority 3'])
+  expect(findLogErrors(lines)).toEqual([])
+  expect(findLogErrors([...lines, line(samePriority)]).map(brief)).toEqual(['warning equal-priority 3'])
 })
 
 test('a script that cannot start is one trouble, however often keepalived tries it', () => {
   const text = "Error exec-ing command '/etc/keepalived/watch', error 2: No such file or directory"
-  expect(findTroubles([line(text), line(text), line(text)]).map(brief)).toEqual([
+  expect(findLogErrors([line(text), line(text), line(text)]).map(brief)).toEqual([
     'critical script-not-started 3',
   ])
 })
@@ -311,11 +311,11 @@ describe('lines of the kernel', () => {
     'e1000e 0000:00:1f.6 eth0: NIC Link is Up 1000 Mbps Full Duplex',
     'IPv4: martian source 192.0.2.10 from 192.0.2.1, on dev eth0',
   ])('not a trouble: %s', text => {
-    expect(findTroubles([line(text, { source: 'kernel' })])).toEqual([])
+    expect(findLogErrors([line(text, { source: 'kernel' })])).toEqual([])
   })
 
   test('a line of keepalived with the words of the kernel is not a trouble', () => {
-    expect(findTroubles([line('nf_conntrack: table full, dropping packet')])).toEqual([])
+    expect(findLogErrors([line('nf_conntrack: table full, dropping packet')])).toEqual([])
   })
 })
 
@@ -328,7 +328,7 @@ describe('lines of keepalived 1', () => {
     'Removing service [192.0.2.21]:80 from VS [192.0.2.10]:80',
     'Remote SMTP server [127.0.0.1]:25 connected.',
   ])('not a trouble: %s', text => {
-    expect(findTroubles([line(text)])).toEqual([])
+    expect(findLogErrors([line(text)])).toEqual([])
   })
 
   test('a packet with a wrong password is not reported as bogus too', () => {
@@ -336,7 +336,7 @@ describe('lines of keepalived 1', () => {
       line('VRRP_Instance(VI_1) received an invalid passwd!'),
       line('bogus VRRP packet received on eth0 !!!'),
     ]
-    expect(findTroubles(lines).map(brief)).toEqual(['critical passwords-differ 1'])
+    expect(findLogErrors(lines).map(brief)).toEqual(['critical passwords-differ 1'])
   })
 })
 
@@ -348,12 +348,12 @@ describe('lines that a journal marks as errors', () => {
     ['a line without a priority', {}, []],
     ['an error of the kernel', { priority: 3, source: 'kernel' }, []],
   ])('%s', (_, more, expected) => {
-    expect(findTroubles([line('something unheard of', more)]).map(brief)).toEqual(expected)
+    expect(findLogErrors([line('something unheard of', more)]).map(brief)).toEqual(expected)
   })
 
   test('lines that differ only in numbers are one trouble', () => {
     const lines = ['attempt 1 lost', 'attempt 2 lost'].map(text => line(text, { priority: 3 }))
-    expect(findTroubles(lines)).toMatchObject([
+    expect(findLogErrors(lines)).toMatchObject([
       { count: 2, text: expect.stringContaining('keepalived reports an error') },
     ])
   })
@@ -361,12 +361,12 @@ describe('lines that a journal marks as errors', () => {
 
 describe('troubles that are over', () => {
   test('a script is a trouble only if its last run failed', () => {
-    expect(findTroubles(linesOf('script-flips'))).toEqual([])
-    expect(findTroubles(linesOf('script-weight')).map(brief)).toEqual(['warning script-failed 1'])
+    expect(findLogErrors(linesOf('script-flips'))).toEqual([])
+    expect(findLogErrors(linesOf('script-weight')).map(brief)).toEqual(['warning script-failed 1'])
   })
 
   test('a mistake is a trouble only if it is in the current configuration', () => {
-    expect(findTroubles(linesOf('reload-bad')).map(({ id }) => id)).toEqual(['config-missing'])
+    expect(findLogErrors(linesOf('reload-bad')).map(({ id }) => id)).toEqual(['config-missing'])
   })
 
   test.each([
@@ -381,9 +381,9 @@ describe('troubles that are over', () => {
     ['VRRP_Script(one) timed_out', 'VRRP_Script(one) considered successful on reload'],
     ['VRRP_Script(one) failed', 'Starting Keepalived v2.2.7 (01/16,2022)'],
   ])('%s, until %s', (wrong, right) => {
-    expect(findTroubles([line(wrong)])).toHaveLength(1)
-    expect(findTroubles([line(wrong), line(right)])).toEqual([])
-    expect(findTroubles([line(wrong), line(right), line(wrong)])).toMatchObject([{ count: 1 }])
+    expect(findLogErrors([line(wrong)])).toHaveLength(1)
+    expect(findLogErrors([line(wrong), line(right)])).toEqual([])
+    expect(findLogErrors([line(wrong), line(right), line(wrong)])).toMatchObject([{ count: 1 }])
   })
 
   test.each([
@@ -392,13 +392,13 @@ describe('troubles that are over', () => {
     ["IPVS: Can't initialize ipvs: No such file or directory", 'Reloading ...'],
     ['Remove a zombie pid file /run/keepalived.pid', 'Starting Keepalived v2.2.7 (01/16,2022)'],
   ])('%s, but not by %s', (wrong, other) => {
-    expect(findTroubles([line(wrong), line(other)])).toHaveLength(1)
+    expect(findLogErrors([line(wrong), line(other)])).toHaveLength(1)
   })
 })
 
 test('a missing user for scripts is a trouble, except keepalived_script, which root replaces', () => {
-  expect(findTroubles([line("Script user 'keepalived_script' does not exist")])).toEqual([])
-  expect(findTroubles([line("Script user 'nosuch' does not exist")])).toMatchObject([
+  expect(findLogErrors([line("Script user 'keepalived_script' does not exist")])).toEqual([])
+  expect(findLogErrors([line("Script user 'nosuch' does not exist")])).toMatchObject([
     { id: 'script-user-missing', text: expect.stringContaining('nosuch') },
   ])
 })
@@ -415,7 +415,7 @@ describe('a child that died', () => {
     ['only its end', [killed], ['281', 'signal 9, Killed']],
     ['only its restart', [respawned], ['checkers', '281']],
   ])('%s', (_, lines, names) => {
-    const [trouble, ...others] = findTroubles(lines)
+    const [trouble, ...others] = findLogErrors(lines)
     expect({ trouble: trouble && brief(trouble), others }).toEqual({
       trouble: 'warning child-died 1',
       others: [],
@@ -426,12 +426,12 @@ describe('a child that died', () => {
     const there = line(
       'IPVS cmd IP_VS_SO_SET_ADD(1154) error: Service already exists(17) (192.0.2.10:tcp:80)',
     )
-    expect(findTroubles([killed, respawned, there]).map(({ id }) => id)).toEqual(['child-died'])
-    expect(findTroubles([there]).map(({ id }) => id)).toEqual(['already-there'])
+    expect(findLogErrors([killed, respawned, there]).map(({ id }) => id)).toEqual(['child-died'])
+    expect(findLogErrors([there]).map(({ id }) => id)).toEqual(['already-there'])
   })
   test('is not reported if IPVS is missing, because that is the cause', () => {
     const missing = line("IPVS: Can't initialize ipvs: Protocol not available")
-    expect(findTroubles([missing, crashed]).map(({ id }) => id)).toEqual(['ipvs-missing'])
+    expect(findLogErrors([missing, crashed]).map(({ id }) => id)).toEqual(['ipvs-missing'])
   })
 })
 
@@ -449,15 +449,15 @@ describe('a child that did not run', () => {
     ['the checkers, for a moment', 'checkers', '1.308844', []],
     ['the checkers, closing a connection to a real server that is gone', 'checkers', '5.019327', []],
   ])('%s (%s) for %s s', (_, child, seconds, ids) => {
-    expect(findTroubles([late(child, seconds)]).map(({ id }) => id)).toEqual(ids)
+    expect(findLogErrors([late(child, seconds)]).map(({ id }) => id)).toEqual(ids)
   })
   test('explains two MASTERs at the same time', () => {
     const lines = [late('vrrp', '27.2'), other(0), other(1)]
-    expect(findTroubles(lines).map(({ id }) => id)).toEqual(['timer-late'])
+    expect(findLogErrors(lines).map(({ id }) => id)).toEqual(['timer-late'])
   })
   test('does not explain two MASTERs a minute later', () => {
     const lines = [late('vrrp', '1.2'), other(60), other(61)]
-    expect(findTroubles(lines).map(({ id }) => id)).toEqual(['timer-late', 'two-masters'])
+    expect(findLogErrors(lines).map(({ id }) => id)).toEqual(['timer-late', 'two-masters'])
   })
 })
 
@@ -466,13 +466,13 @@ test('a child that dies again and again is critical', () => {
     line(`pid ${pid} exited due to segmentation fault (SIGSEGV).`),
     line(`VRRP child process(${pid}) died: Respawning`),
   ])
-  expect(findTroubles(lines.slice(0, 4)).map(brief)).toEqual(['warning child-died 2'])
-  expect(findTroubles(lines).map(brief)).toEqual(['critical child-died 3'])
+  expect(findLogErrors(lines.slice(0, 4)).map(brief)).toEqual(['warning child-died 2'])
+  expect(findLogErrors(lines).map(brief)).toEqual(['critical child-died 3'])
 })
 
 test('critical troubles come first', () => {
   const lines = [line('daemon is already running'), line('(VI_1) received an invalid passwd!')]
-  expect(findTroubles(lines).map(({ id }) => id)).toEqual(['passwords-differ', 'already-running'])
+  expect(findLogErrors(lines).map(({ id }) => id)).toEqual(['passwords-differ', 'already-running'])
 })
 
 test.each([
@@ -489,14 +489,14 @@ test.each([
   ['(VI_1): tracked file shop now FAULT state', 'Starting Keepalived v2.4.3 (07/20,2026)', 'Reloading ...'],
 ])('the cause of a FAULT state lasts: %s', (begin, end, other) => {
   expect(
-    findTroubles(
+    findLogErrors(
       [begin, other].map(text => line(text)),
       { now: 0 },
       new Set(),
     ),
   ).toHaveLength(1)
   expect(
-    findTroubles(
+    findLogErrors(
       [begin, end].map(text => line(text)),
       { now: 0 },
       new Set(),
@@ -512,9 +512,9 @@ test('a VIP that a second keepalived removes is not a trouble of its own', () =>
   const [first, last] = removal.map(text => line(text, { child: 'vrrp', pid: 33 }))
   const other = line('(VI_1) removing VIPs.', { child: 'vrrp', pid: 49 })
   if (first === undefined || last === undefined) throw new Error('no lines')
-  expect(findTroubles([first, last]).map(({ id }) => id)).toEqual(['vip-removed'])
-  expect(findTroubles([other, first, last])).toEqual([])
-  expect(findTroubles([{ ...other, time: (first.time ?? 0) - 60_000 }, first, last])).toHaveLength(1)
+  expect(findLogErrors([first, last]).map(({ id }) => id)).toEqual(['vip-removed'])
+  expect(findLogErrors([other, first, last])).toEqual([])
+  expect(findLogErrors([{ ...other, time: (first.time ?? 0) - 60_000 }, first, last])).toHaveLength(1)
 })
 
 test.each([
@@ -530,8 +530,8 @@ test.each([
   ['IPVS cmd IP_VS_SO_SET_ADD(1154) error: Invalid argument(22)', {}],
   ['IPVS: rr: FWM 2 0x00000002 - no destination available', { services: ['FWM 2', 'FWM 2 IPv6'] }],
 ])('what it is about: %s', (text, about) => {
-  const found = findTroubles([line(text, { source: text.startsWith('IPVS:') ? 'kernel' : 'keepalived' })])
-  expect(found.map(aboutTrouble)).toEqual([about])
+  const found = findLogErrors([line(text, { source: text.startsWith('IPVS:') ? 'kernel' : 'keepalived' })])
+  expect(found.map(aboutLogError)).toEqual([about])
 })
 
 test('a virtual server that keeps its old scheduler is not missing', () => {
@@ -543,13 +543,13 @@ test('a virtual server that keeps its old scheduler is not missing', () => {
       source: 'keepalived',
       text: `IPVS cmd IP_VS_SO_SET_${command} error: Scheduler or persistence engine not found(2) (192.0.2.10:tcp:80)`,
     }) as const
-  expect(findTroubles([module, refuse('EDIT(1155)')])).toEqual([])
-  expect(findTroubles([module, refuse('ADD(1154)')])).toHaveLength(2)
+  expect(findLogErrors([module, refuse('EDIT(1155)')])).toEqual([])
+  expect(findLogErrors([module, refuse('ADD(1154)')])).toHaveLength(2)
 })
 
 test('each instance has its own trouble', () => {
   const lines = ['VI_1', 'VI_2', 'VI_1'].map(name => line(`(${name}) received an invalid passwd!`))
-  expect(findTroubles(lines).map(({ text, count }) => [text.slice(0, 4), count])).toEqual([
+  expect(findLogErrors(lines).map(({ text, count }) => [text.slice(0, 4), count])).toEqual([
     ['VI_1', 2],
     ['VI_2', 1],
   ])
@@ -567,7 +567,7 @@ describe('hostile lines', () => {
     `IPVS cmd IP_VS_SO_SET_ADD(1) error: ${nasty}(1) (${nasty})`,
     nasty,
   ])('%#: the output is short and safe', text => {
-    for (const { text: message, hint = '' } of findTroubles([line(text, { priority: 3 })])) {
+    for (const { text: message, hint = '' } of findLogErrors([line(text, { priority: 3 })])) {
       expect(message.length).toBeLessThan(500)
       expect(`${message}${hint}`).not.toMatch(/[\u0000-\u001f\u202e|<>]/)
     }
@@ -578,14 +578,14 @@ describe('hostile lines', () => {
       const letters = at.toString(2).replaceAll('0', 'a').replaceAll('1', 'b')
       return line(`lost ${letters}`, { priority: 3 })
     })
-    const troubles = findTroubles(lines)
+    const troubles = findLogErrors(lines)
     expect(troubles.length).toBeGreaterThan(0)
     expect(troubles.length).toBeLessThanOrEqual(200)
   })
 })
 
 test('the wording of every trouble', async () => {
-  const wording = new Map(troubleKinds.map(({ id }) => [id, new Map<string, string>()]))
+  const wording = new Map(logErrorKinds.map(({ id }) => [id, new Map<string, string>()]))
   const samples = [
     ...logs.map(([scenario, director]) => linesOf(scenario, director)),
     ...singleLines.map(([source, text]) => [line(text, { source })]),
@@ -601,10 +601,10 @@ test('the wording of every trouble', async () => {
   ]
   const droppableScripts = new Set(['CHECK'])
   const find = (lines: readonly LogLine[]) =>
-    findTroubles(lines, { now: lines.at(-1)?.time ?? 0, droppableScripts })
+    findLogErrors(lines, { now: lines.at(-1)?.time ?? 0, droppableScripts })
   for (const { text, hint, ...trouble } of samples.flatMap(find)) {
     const { id, state } = trouble
-    const about = Object.entries(aboutTrouble(trouble)).map(each => `    ${each.join(': ')}\n`)
+    const about = Object.entries(aboutLogError(trouble)).map(each => `    ${each.join(': ')}\n`)
     expect(`${text}${hint ?? ''}`, 'characters that the output replaces').not.toMatch(/[|<>]|undefined/)
     const kind = text.replace(/[\d.]+/g, '')
     if (!wording.get(id)?.has(kind))

@@ -1,10 +1,10 @@
 import { quoteWord } from '@lvs/plugin/text'
 import { daemon, fix, inspect, runAfter } from '#core/action.ts'
 import { messagePlace } from '../keepalived/file/message-place.ts'
+import type { LogErrorKind } from './error-kind.ts'
 import { entryExists } from './existing-entries.ts'
 import { newConfiguration, newProcess, untilReload } from './reloads.ts'
 import { aboutService, aboutTracker } from './subjects.ts'
-import type { TroubleKind } from './trouble-kind.ts'
 
 const check = inspect('Check the configuration', daemon.lint)
 const findSlowness = inspect('Find out why it is slow, or increase timeout and interval in its vrrp_script')
@@ -13,7 +13,7 @@ const findSlowness = inspect('Find out why it is slow, or increase timeout and i
 const longInterval = 60
 
 /** Problems with the configuration, its scripts and the virtual servers that keepalived adds to IPVS. */
-export const configTroubles: readonly TroubleKind[] = [
+export const configErrors: readonly LogErrorKind[] = [
   {
     id: 'config-missing',
     state: 'critical',

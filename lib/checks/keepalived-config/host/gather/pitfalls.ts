@@ -29,7 +29,7 @@ const shells = /^(?:ba|da|a|k)?sh$/
 const useFile = fix('Move the commands into a file that begins with #!/bin/bash, and write its path')
 
 /** Checking scripts that work by hand, but not under keepalived. Nothing is run. */
-export async function lintTraps(
+export async function lintPitfalls(
   model: Model,
   probes: FileProbes,
   runsAsRoot: (script: Script) => Promise<boolean>,
@@ -53,8 +53,8 @@ export async function lintTraps(
     const [first] = scripts
     const findUser = async (): Promise<string> =>
       (await runsAsRoot(first)) ? 'root' : accountOf(first, model).user
-    for (const trap of await findTraps(first, model.global.version, probes, readPublic, findUser))
-      for (const script of scripts) found.push({ trap, script })
+    for (const pitfall of await findPitfalls(first, model.global.version, probes, readPublic, findUser))
+      for (const script of scripts) found.push({ trap: pitfall, script })
   }
   return groupAlike(found, ({ trap }) => JSON.stringify([trap.text, trap.values])).map(same =>
     atScripts(
@@ -65,7 +65,7 @@ export async function lintTraps(
 }
 
 /** The traps of one script, without their place. */
-export async function findTraps(
+export async function findPitfalls(
   script: Script,
   version: string,
   probes: FileProbes,

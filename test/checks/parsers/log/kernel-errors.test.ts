@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { findTroubles, line } from './support.ts'
+import { findLogErrors, line } from './support.ts'
 
 /** The lines of `test/fixtures/log/SCENARIO/dmesg`, logged by the kernel of a director. */
 function kernelLines(scenario: string) {
@@ -23,11 +23,11 @@ test.each<readonly [string, readonly string[]]>([
 ])('%s', (scenario, expected) => {
   const lines = kernelLines(scenario)
   expect(lines.length).toBeGreaterThan(0)
-  expect(findTroubles(lines).map(({ state, id, count }) => `${state} ${id} ${count}`)).toEqual(expected)
+  expect(findLogErrors(lines).map(({ state, id, count }) => `${state} ${id} ${count}`)).toEqual(expected)
 })
 
 test('names virtual servers as the kernel does: IPv4, IPv6 and mark', () => {
-  const troubles = findTroubles(kernelLines('kernel-no-destination'))
+  const troubles = findLogErrors(kernelLines('kernel-no-destination'))
   expect(troubles.map(({ subject }) => subject)).toEqual([
     'TCP 10.99.0.200:80',
     'TCP [fd99::200]:80',

@@ -6,7 +6,7 @@ import { formats } from '#parsers/host/formats.ts'
 import { parseVrrpSockets } from '#parsers/host/parse-sockets.ts'
 import type { Script } from '#parsers/keepalived/model.ts'
 import { findSoughtProgram } from '#parsers/keepalived/sought-program.ts'
-import type { Trouble } from '#parsers/log/event.ts'
+import type { LogError } from '#parsers/log/event.ts'
 import { explainHiding, listProcesses } from '#probe/host/processes.ts'
 import { readKernelFile } from '#probe/host/sources.ts'
 import { findUnstarted, hasUnitFile, readServiceState } from '#probe/host/systemd.ts'
@@ -65,7 +65,7 @@ const maxScripts = 5
  */
 export async function findStoppedPrograms(
   scripts: readonly Script[],
-  lasting: readonly Trouble[],
+  lasting: readonly LogError[],
   probes: Probes,
   deadline: Deadline,
 ): Promise<StoppedProgram[] | undefined> {

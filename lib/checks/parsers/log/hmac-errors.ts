@@ -1,10 +1,10 @@
 import { say } from '@lvs/plugin/text'
 import { daemon, elsewhere, fix, inspect } from '#core/action.ts'
 import { hostAt } from '#core/phrase.ts'
+import type { LogErrorKind } from './error-kind.ts'
 import { from, ofInstance, sender, thisDirector } from './instance-line.ts'
-import { compareFiles, findSender, orOtherCluster, rejection, rejectsAdverts } from './rejection-troubles.ts'
+import { compareFiles, findSender, orOtherCluster, rejection, rejectsAdverts } from './rejection-errors.ts'
 import { untilReload } from './reloads.ts'
-import type { TroubleKind } from './trouble-kind.ts'
 
 const check = inspect('Check auth_hmac', daemon.lint)
 const compare = compareFiles('Compare auth_hmac of both directors')
@@ -19,7 +19,7 @@ function isSigned([length, expected]: readonly (string | undefined)[]): boolean 
 }
 
 /** Problems with auth_hmac. keepalived 2.4.0 writes MAC instead of HMAC. */
-export const hmacTroubles: readonly TroubleKind[] = [
+export const hmacErrors: readonly LogErrorKind[] = [
   {
     id: 'signing-off',
     state: 'critical',

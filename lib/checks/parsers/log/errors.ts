@@ -4,32 +4,32 @@ import type { About } from '#core/finding.ts'
 import { admitCommand } from '../foreign/admit.ts'
 import { admitOfKeepalived } from '../foreign/keepalived.ts'
 import { isHarmlessComplaint, type JudgedConfig, unseenConfig } from './complaints.ts'
-import { configTroubles } from './config-troubles.ts'
-import type { LogLine, Trouble } from './event.ts'
+import { configErrors } from './config-errors.ts'
+import type { Configured, LogErrorKind } from './error-kind.ts'
+import type { LogError, LogLine } from './event.ts'
 import { followCourse, type Present } from './fault-duration.ts'
-import { faultTroubles } from './fault-troubles.ts'
+import { faultErrors } from './fault-errors.ts'
 import {
   addLine,
   type Bundle,
   describe,
   findMaster,
   isExplained,
+  type LogErrorMatch,
   refresh,
   subjectOf,
-  type TroubleMatch,
 } from './group-lines.ts'
-import { hmacTroubles } from './hmac-troubles.ts'
-import { kernelTroubles } from './kernel-troubles.ts'
-import { processTroubles, readLog } from './process-troubles.ts'
-import { rejectionTroubles } from './rejection-troubles.ts'
+import { hmacErrors } from './hmac-errors.ts'
+import { kernelErrors } from './kernel-errors.ts'
+import { processErrors, readLog } from './process-errors.ts'
+import { rejectionErrors } from './rejection-errors.ts'
 import { readSign } from './signs.ts'
 import { aboutInstance } from './subjects.ts'
 import { followTransitions } from './transitions.ts'
-import type { Configured, TroubleKind } from './trouble-kind.ts'
-import { vrrpTroubles } from './vrrp-troubles.ts'
+import { vrrpErrors } from './vrrp-errors.ts'
 
 /** An error, according to its priority in the journal, that is in none of the tables. */
-const other: TroubleKind = {
+const other: LogErrorKind = {
   id: 'other-error',
   state: 'warning',
   patterns: [/^(?<said>.{1,200})/],
@@ -38,31 +38,31 @@ const other: TroubleKind = {
   subject: (what = '') => what.replace(/\d+/g, ''),
 }
 
-export const troubleKinds: readonly TroubleKind[] = [
-  ...[...hmacTroubles, ...rejectionTroubles, ...vrrpTroubles].map(kind => ({
+export const logErrorKinds: readonly LogErrorKind[] = [
+  ...[...hmacErrors, ...rejectionErrors, ...vrrpErrors].map(kind => ({
     about: aboutInstance,
     ...kind,
   })),
-  ...configTroubles,
-  ...processTroubles,
-  ...faultTroubles,
-  ...kernelTroubles,
+  ...configErrors,
+  ...processErrors,
+  ...faultErrors,
+  ...kernelErrors,
 ]
 
 /** What the log names of a trouble. */
-export function aboutTrouble({ id, subject }: Pick<Trouble, 'id' | 'subject'>): About {
-  return subject === undefined ? {} : (troubleKinds.find(kind => kind.id === id)?.about?.(subject) ?? {})
+export function aboutLogError({ id, subject }: Pick<LogError, 'id' | 'subject'>): About {
+  return subject === undefined ? {} : (logErrorKinds.find(kind => kind.id === id)?.about?.(subject) ?? {})
 }
 
-const kindsOf: Readonly<Record<LogLine['source'], readonly TroubleKind[]>> = {
-  keepalived: troubleKinds.filter(({ source }) => (source ?? 'keepalived') === 'keepalived'),
-  systemd: troubleKinds.filter(({ source }) => source === 'systemd'),
-  kernel: troubleKinds.filter(({ source }) => source === 'kernel'),
+const kindsOf: Readonly<Record<LogLine['source'], readonly LogErrorKind[]>> = {
+  keepalived: logErrorKinds.filter(({ source }) => (source ?? 'keepalived') === 'keepalived'),
+  systemd: logErrorKinds.filter(({ source }) => source === 'systemd'),
+  kernel: logErrorKinds.filter(({ source }) => source === 'kernel'),
   logger: [],
 }
 
 /** Many kinds have the same ending, so each is tried once. */
-const endings = [...new Set(troubleKinds.flatMap(({ endedBy }) => endedBy ?? []))]
+const endings = [...new Set(logErrorKinds.flatMap(({ endedBy }) => endedBy ?? []))]
 
 /** Frequent lines that are never a trouble. This saves time. */
 const harmless =
@@ -78,11 +78,11 @@ const lookAhead = 20
  * The troubles in a log, critical ones first. A start, stop, reload or failover is not a trouble.
  * @param recent events only count if their lines are among these
  */
-export function findTroubles(
+export function findLogErrors(
   lines: readonly LogLine[],
   present: Present = { now: lines.at(-1)?.time ?? 0 },
   recent: ReadonlySet<LogLine> = new Set(lines),
-): readonly Trouble[] {
+): readonly LogError[] {
   const bundles = new Map<string, Bundle>()
   const find = rememberMatches(present.config)
   for (const [at, line] of lines.entries()) {
@@ -103,10 +103,10 @@ export function findTroubles(
     if (course === 'over') return []
     // Only one of the two messages about other VIPs contains the sender.
     const sender = bundle.kind.id === 'other-vips' ? findMaster(lines, bundle) : undefined
-    const trouble = describe({ ...bundle, sender: bundle.sender ?? sender }, findConfigured(bundle, present))
-    return [course === 'unsure' ? { ...trouble, unsure: true as const } : trouble]
+    const logError = describe({ ...bundle, sender: bundle.sender ?? sender }, findConfigured(bundle, present))
+    return [course === 'unsure' ? { ...logError, unsure: true as const } : logError]
   })
-  const rank = ({ state }: Trouble) => (state === 'critical' ? 0 : 1)
+  const rank = ({ state }: LogError) => (state === 'critical' ? 0 : 1)
   return reported.toSorted((one, another) => rank(one) - rank(another))
 }
 
@@ -125,9 +125,9 @@ function findConfigured({ subject }: Bundle, { interfaces, vips, schedulers = []
 const sameOutbreak = 60_000
 
 /** When each trouble began, even if it is over now. */
-export function listOutbreaks(lines: readonly LogLine[]): readonly Trouble[] {
+export function listOutbreaks(lines: readonly LogLine[]): readonly LogError[] {
   const open = new Map<string, Bundle>()
-  const found: Trouble[] = []
+  const found: LogError[] = []
   const find = rememberMatches(unseenConfig)
   for (const [at, line] of lines.entries()) {
     removeEnded(open, line)
@@ -148,8 +148,8 @@ export function listOutbreaks(lines: readonly LogLine[]): readonly Trouble[] {
 }
 
 /** Some lines are repeated thousands of times. */
-function rememberMatches(config: JudgedConfig | undefined): (line: LogLine) => TroubleMatch | undefined {
-  const found = new Map<string, TroubleMatch | undefined>()
+function rememberMatches(config: JudgedConfig | undefined): (line: LogLine) => LogErrorMatch | undefined {
+  const found = new Map<string, LogErrorMatch | undefined>()
   return line => {
     const key = `${line.source} ${line.child} ${line.priority} ${line.text}`
     const match = found.has(key) ? found.get(key) : findKind(line)
@@ -165,7 +165,7 @@ export function isKnownLine(line: LogLine): boolean {
 
 /** A line of keepalived as it may be stored. It shows the same role, tracker or trouble again. */
 export function admitLine(line: LogLine): string {
-  const match: TroubleMatch | undefined = findKind(line)
+  const match: LogErrorMatch | undefined = findKind(line)
   if (match !== undefined) return match.admitted ?? line.text
   const { text } = line
   const isFixed =
@@ -173,7 +173,7 @@ export function admitLine(line: LogLine): string {
   return isFixed ? text : admitOfKeepalived(text)
 }
 
-function findKind(line: LogLine): TroubleMatch | undefined {
+function findKind(line: LogLine): LogErrorMatch | undefined {
   if (line.source === 'keepalived' && harmless.test(line.text)) return undefined
   const isError =
     line.source === 'keepalived' && line.priority !== undefined && line.priority <= errorPriority
@@ -217,7 +217,7 @@ function removeEnded(bundles: Map<string, Bundle>, { source, text }: LogLine): v
   }
 }
 
-function isConfirmed({ confirmedBy }: TroubleKind, lines: readonly LogLine[], at: number): boolean {
+function isConfirmed({ confirmedBy }: LogErrorKind, lines: readonly LogLine[], at: number): boolean {
   if (confirmedBy === undefined) return true
   const { time = 0, source, pid } = lines[at] ?? {}
   const near = lines

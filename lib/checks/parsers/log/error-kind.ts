@@ -1,7 +1,7 @@
 import type { Phrase } from '@lvs/plugin/text'
 import type { Action } from '#core/action.ts'
 import type { About } from '#core/finding.ts'
-import type { LogChild, LogLine, Trouble } from './event.ts'
+import type { LogChild, LogError, LogLine } from './event.ts'
 
 /** Makes a value from the groups of a pattern. They are safe and short enough for the output. */
 type Describe<T = string> = (...groups: (string | undefined)[]) => T
@@ -18,9 +18,9 @@ export interface Configured {
 export type LogAction = Action | ((configured: Configured) => Action)
 
 /** How to recognize a trouble in the log, and how to report it. */
-export interface TroubleKind {
+export interface LogErrorKind {
   readonly id: string
-  readonly state: Trouble['state']
+  readonly state: LogError['state']
   /** Its lines may name a line of keepalived.conf. Then the rules for that file decide whether it is a trouble. */
   readonly isComplaint?: true
   /** Default: keepalived. */

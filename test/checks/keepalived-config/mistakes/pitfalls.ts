@@ -47,7 +47,7 @@ function tracking(line: string, setting: Setting = {}): Pick<Scenario, 'argv' | 
 const stopping = '#!/bin/sh\npgrep -x nginx || systemctl stop keepalived\n'
 
 /** Scripts that work by hand. */
-export const trapMistakes: Scenarios = {
+export const pitfallMistakes: Scenarios = {
   'pidof is a link': {
     ...tracking('/usr/bin/pidof haproxy'),
     state: 'CRITICAL',

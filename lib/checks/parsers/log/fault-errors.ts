@@ -2,11 +2,11 @@ import { type Phrase, quoteWord, say } from '@lvs/plugin/text'
 import { type Action, daemon, fix, inspect, runAfter, runCommand } from '#core/action.ts'
 import type { About } from '#core/finding.ts'
 import { thisHost } from '#core/phrase.ts'
-import type { Trouble } from './event.ts'
+import type { LogErrorKind } from './error-kind.ts'
+import type { LogError } from './event.ts'
 import { ofInstance } from './instance-line.ts'
 import { newProcess, untilReload } from './reloads.ts'
 import { aboutInterface, aboutTracker } from './subjects.ts'
-import type { TroubleKind } from './trouble-kind.ts'
 
 /** An instance leaves the FAULT state, or keepalived starts again. */
 const ending = new RegExp(`${ofInstance('Entering (?:MASTER|BACKUP) STATE').source}|${newProcess.source}`)
@@ -15,7 +15,7 @@ const ending = new RegExp(`${ofInstance('Entering (?:MASTER|BACKUP) STATE').sour
  * Why an instance is in FAULT state, if that is neither a tracked script nor visible on this host. keepalived logs it when
  * the state begins, and only some causes in the line of the instance.
  */
-export const faultTroubles: readonly TroubleKind[] = [
+export const faultErrors: readonly LogErrorKind[] = [
   {
     id: 'fault-cause',
     state: 'critical',
@@ -92,7 +92,7 @@ const hints: Readonly<Record<string, (name: string) => Action[]>> = {
 }
 
 /** What the line of such a trouble names as the cause. */
-export function aboutFaultCause({ id, subject, logged: [kind = '', name] = [] }: Trouble): About {
+export function aboutFaultCause({ id, subject, logged: [kind = '', name] = [] }: LogError): About {
   if (id === 'tracking-lost') return aboutTracker(subject ?? '')
   if (name === undefined) return {}
   return kind === 'interface' ? aboutInterface(name) : aboutTracker(name)
