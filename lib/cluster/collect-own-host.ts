@@ -21,7 +21,7 @@ export async function collectOwnHost(options: ClusterOptions, context: Context):
     ended: deadline.today(),
   }
   if (!settings?.length) return snapshot
-  const { addOwnPast } = await import('./remember-settings.ts')
+  const { addOwnPast } = await import('./record-settings.ts')
   return addOwnPast({ ...snapshot, views: snapshot.views.map(each => ({ ...each, settings })) }, sent)
 }
 

@@ -3,7 +3,7 @@ import type { ClusterKey } from './collect/last-known.ts'
 import { openOccurrences } from './collect/occurrences.ts'
 import type { Cluster } from './model/cluster.ts'
 import { continueFailovers } from './model/occurrences/failovers.ts'
-import { rememberSettings } from './remember-settings.ts'
+import { recordSettings } from './record-settings.ts'
 import type { Snapshot } from './wire/snapshot.ts'
 
 /** Saves the sightings and the settings for the next run. Returns the snapshot with the changes of the settings. */
@@ -22,6 +22,6 @@ export async function savePast(
     failovers: continueFailovers(snapshot, cluster),
     terms: cluster.terms,
   })
-  const whole: Snapshot = await rememberSettings(snapshot, key, probes, cluster)
+  const whole: Snapshot = await recordSettings(snapshot, key, probes, cluster)
   return isSaved ? whole : { ...whole, hasNoStore: true }
 }

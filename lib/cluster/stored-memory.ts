@@ -18,7 +18,7 @@ function makeKey(receipt: string, options: ClusterOptions): string {
 }
 
 /** The line that the last result has stored instead of printing it. */
-export async function recallMemory(options: ClusterOptions, probes: Probes): Promise<string | undefined> {
+export async function loadMemory(options: ClusterOptions, probes: Probes): Promise<string | undefined> {
   const receipt: string | undefined = options.previous?.receipt
   if (receipt === undefined) return undefined
   return openStored(clusterFiles.pager, makeKey(receipt, options), probes).load()

@@ -19,7 +19,7 @@ export async function takeSnapshot(given: ClusterOptions, context: Context): Pro
   const snapshot =
     (await readSnapshot(place, options, context)) ?? (await takeAndStoreSnapshot(place, options, context))
   if (options.certificates === 'only')
-    return (await import('./recall-certificates.ts')).recallCertificates(snapshot, options, context.probes)
+    return (await import('./saved-certificates.ts')).addSavedCertificates(snapshot, options, context.probes)
   if (options.generated === undefined || snapshot.problem !== undefined) return snapshot
   const { checkGenerated } = await import('./collect/generated.ts')
   const collectionErrors = await checkGenerated(snapshot, options, context.probes)

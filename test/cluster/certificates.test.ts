@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Probes } from '../../lib/checks/probe/probes.ts'
 import { renderFiles } from '../../lib/cluster/commands/objects/write/render.ts'
-import { recallCertificates } from '../../lib/cluster/recall-certificates.ts'
+import { addSavedCertificates } from '../../lib/cluster/saved-certificates.ts'
 import type { ClusterOptions } from '../../lib/cluster/site/options/options.ts'
 import { makePlan } from '../../lib/cluster/site/plan/make-plan.ts'
 import { readSavedSnapshot, writeSavedSnapshot } from '../../lib/cluster/wire/saved-snapshot.ts'
@@ -85,7 +85,7 @@ describe('--certificates only', () => {
     const files = new Map<string, string>()
     const probes = { store: makeStore(files) } as Probes
     const options = { site: '/etc/shop.yaml', config: [], 'ssh-option': [] } as unknown as ClusterOptions
-    const run = async (snapshot: Snapshot) => tell(await recallCertificates(snapshot, options, probes))
+    const run = async (snapshot: Snapshot) => tell(await addSavedCertificates(snapshot, options, probes))
     const later = (days: number, snapshot = healthy): Snapshot => ({
       ...snapshot,
       ended: healthy.ended + days * day,

@@ -6,7 +6,7 @@ import { publishPool } from '../../lib/checks/balancers/program.ts'
 import type { Pool, Server, Tree } from '../../lib/checks/balancers/tree.ts'
 import { parts } from '../../lib/checks/registry.ts'
 import { world } from '../../lib/checks/runtime/real-probes.ts'
-import { recallUsedPools } from '../../lib/cluster/collect/used-pools.ts'
+import { loadUsedPools } from '../../lib/cluster/collect/used-pools.ts'
 import { runStatus } from '../../lib/cluster/commands/status/command.ts'
 import { runWhatIf } from '../../lib/cluster/commands/what-if/command.ts'
 import { handoverLine } from '../../lib/cluster/wire/handover.ts'
@@ -128,8 +128,7 @@ describe('a website without a usable server', () => {
     const probes = {
       store: makeStore(store),
     }
-    const recall = (...pools: Pool[]) =>
-      recallUsedPools(lookWith(tree(...pools)), {} as never, probes as never)
+    const recall = (...pools: Pool[]) => loadUsedPools(lookWith(tree(...pools)), {} as never, probes as never)
     await recall(www, pool('shop', [up]), pool('old', [dead()], never))
     expect(await recall(www, pool('shop', [dead()], never), pool('old', [dead()], never))).toEqual([
       'www',
@@ -144,7 +143,7 @@ describe('a website without a usable server', () => {
     const look = lookWith(own, own, { usedPools: ['shop'], sightings: { list: [], terms: { clients: 1 } } })
     const { output } = ask(look, '--about', 'clients', '--previous', 'HARD,0,OK,OK,OK,', '--handover', 'none')
     const options = { handover: handoverLine.parse(findHandover(output)) }
-    expect(await recallUsedPools(look, options as never, { store: makeStore() } as never)).toEqual(['shop'])
+    expect(await loadUsedPools(look, options as never, { store: makeStore() } as never)).toEqual(['shop'])
   })
 })
 

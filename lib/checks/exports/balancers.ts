@@ -43,7 +43,7 @@ export { diverge, evidence, weighLess } from '../balancers/traffic/chance.ts'
 export { followCounters, type Reading } from '../balancers/traffic/counters.ts'
 export { findHarm, findPeak, type Harm, hasReached, weighLimit } from '../balancers/traffic/harm.ts'
 export { joinTraffic } from '../balancers/traffic/join.ts'
-export { continueTraffic, keyOfServer, recallTraffic } from '../balancers/traffic/memory.ts'
+export { continueTraffic, keyOfServer, loadTraffic } from '../balancers/traffic/memory.ts'
 export { hasHarm, mayAlarm, shortenPast } from '../balancers/traffic/past.ts'
 export { isRepaired } from '../balancers/traffic/repair.ts'
 export {

@@ -13,7 +13,7 @@ import { judgeNumbered } from '#report/pager/numbered.ts'
 import { clusterRules } from '#rules/cluster.ts'
 import type { Finding } from '#rules/findings.ts'
 import { clusterIdle, clusterOptions, validateCluster } from '#site/options/options.ts'
-import { recallMemory, storeMemory } from '#stored-memory.ts'
+import { loadMemory, storeMemory } from '#stored-memory.ts'
 import { withMemory } from '#wire/memory.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { writeAnswer } from '#wire/write-answer.ts'
@@ -45,7 +45,7 @@ export const defineClusterCheck = (code: ClusterCode): Check =>
         idle: clusterIdle,
         gather: async (options, probes, deadline) => {
           const { gatherCluster } = await import('#gather.ts')
-          const memory: string | undefined = await recallMemory(options, probes)
+          const memory: string | undefined = await loadMemory(options, probes)
           const snapshot: Snapshot = await gatherCluster(parts, withMemory(options, memory), probes, deadline)
           return memory === undefined ? snapshot : { ...snapshot, memory }
         },

@@ -2,7 +2,7 @@
 import {
   continueTraffic,
   keyOfServer,
-  recallTraffic,
+  loadTraffic,
   roundSeconds,
   slowMs,
   type TimeBucket,
@@ -51,7 +51,7 @@ export async function timeSlowServers(
       return [...byServer].map(([server, own]) => [keyOfServer(key, server), [sumUp(own, seconds)]] as const)
     })
   const buckets = new Map((await Promise.all(repeated)).flat())
-  const memory = await recallTraffic(nameInCache(options, 'own', vips.toSorted()[0]), probes, deadline)
+  const memory = await loadTraffic(nameInCache(options, 'own', vips.toSorted()[0]), probes, deadline)
   if (memory.subjects.size + buckets.size === 0) return undefined
   const news = { source: 'own requests', time: deadline.today(), stretches: buckets } as const
   return listByServer(await continueTraffic(memory, news))

@@ -11,7 +11,7 @@ import type { Snapshot } from '#wire/snapshot.ts'
 import { openOfCluster } from './last-known.ts'
 
 /** Returns the pools that earlier runs have seen in use, and adds those of this one for the next. */
-export async function recallUsedPools(
+export async function loadUsedPools(
   { layout, views }: Pick<Snapshot, 'layout' | 'views'>,
   options: ClusterOptions,
   probes: Probes,

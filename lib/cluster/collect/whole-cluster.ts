@@ -34,7 +34,7 @@ import { runPlan } from './run-plan.ts'
 import { Survey, type Urgency } from './survey.ts'
 import { takeOver } from './take-over.ts'
 import { placeTrafficSettings } from './traffic-settings.ts'
-import { recallUsedPools } from './used-pools.ts'
+import { loadUsedPools } from './used-pools.ts'
 
 /** Milliseconds that the checks wait for directors about which nothing is known: for the first one, then for the others. */
 const beforeChecks = { first: 2_000, others: 500 }
@@ -110,7 +110,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
       failoverTested: site['failover-tested'],
       unusedPools: site['unused-pools'],
       trafficSettings: traffic.settings,
-      usedPools: await recallUsedPools(gathered, options, context.probes),
+      usedPools: await loadUsedPools(gathered, options, context.probes),
       ...earlier,
       replicas: findReplicas(gathered, earlier.sightings, deadline.today()),
       ...(leaderScripts.length > 0 && { leaderScripts }),

@@ -12,7 +12,7 @@ import { formatEndpoint } from '../../../lib/checks/core/endpoint.ts'
 import { parseConnections } from '../../../lib/checks/parsers/ipvs/connections.ts'
 import { parseTable } from '../../../lib/checks/parsers/ipvs/parse-table.ts'
 import { findRises } from '../../../lib/checks/probe/host/counter-memory.ts'
-import { recallKeepalived } from '../../../lib/checks/probe/host/keepalived-memory.ts'
+import { loadKeepalivedState } from '../../../lib/checks/probe/host/keepalived-memory.ts'
 import { addDeletedLines } from '../../../lib/checks/probe/host/log-memory.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
@@ -202,7 +202,7 @@ describe.each(releasesWithHosts)('the store of an agent of %s', release => {
   test.each([undefined, '/etc/keepalived/keepalived.conf'])(
     'knows the unit of keepalived, with the file %s',
     async config => {
-      const known = await recallKeepalived({ config }, openHost(release, 'director').probes)
+      const known = await loadKeepalivedState({ config }, openHost(release, 'director').probes)
       expect(known?.manager).toEqual({ unit: ownUnit })
     },
   )

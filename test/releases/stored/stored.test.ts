@@ -1,7 +1,7 @@
 import { chmodSync, cpSync, readdirSync, readFileSync, utimesSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { recallTraffic } from '../../../lib/checks/balancers/traffic/memory.ts'
+import { loadTraffic } from '../../../lib/checks/balancers/traffic/memory.ts'
 import { sumBuckets } from '../../../lib/checks/balancers/traffic/traffic.ts'
 import { findOwnId } from '../../../lib/checks/probe/files/store.ts'
 import { findRises } from '../../../lib/checks/probe/host/counter-memory.ts'
@@ -13,7 +13,7 @@ import { version } from '../../../lib/checks/version.ts'
 import { check } from '../../../lib/cluster/checks/lvs-cluster.ts'
 import { checkGenerated } from '../../../lib/cluster/collect/generated.ts'
 import { findOutputs, findShared } from '../../../lib/cluster/collect/shared.ts'
-import { recallUsedPools } from '../../../lib/cluster/collect/used-pools.ts'
+import { loadUsedPools } from '../../../lib/cluster/collect/used-pools.ts'
 import { renderUnit } from '../../../lib/cluster/commands/door/unit.ts'
 import { runObjects } from '../../../lib/cluster/commands/objects/objects.ts'
 import { sshCommandOptions } from '../../../lib/cluster/commands/ssh/options.ts'
@@ -22,11 +22,11 @@ import { runWhatIf } from '../../../lib/cluster/commands/what-if/command.ts'
 import { recordSnapshot } from '../../../lib/cluster/history.ts'
 import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
 import { listEarlierOccurrences } from '../../../lib/cluster/model/occurrences/outages.ts'
-import { recallCertificates } from '../../../lib/cluster/recall-certificates.ts'
+import { addOwnPast } from '../../../lib/cluster/record-settings.ts'
 import { runCheck } from '../../../lib/cluster/registry.ts'
-import { addOwnPast } from '../../../lib/cluster/remember-settings.ts'
+import { addSavedCertificates } from '../../../lib/cluster/saved-certificates.ts'
 import type { ClusterOptions } from '../../../lib/cluster/site/options/options.ts'
-import { recallMemory } from '../../../lib/cluster/stored-memory.ts'
+import { loadMemory } from '../../../lib/cluster/stored-memory.ts'
 import { readMemory } from '../../../lib/cluster/wire/memory.ts'
 import { findOutput } from '../../../lib/cluster/wire/outputs.ts'
 import { Unpacker } from '../../../lib/cluster/wire/settings/pack.ts'
@@ -122,7 +122,7 @@ describe.each(releasesWith('pager.json'))('the memory of the pager of %s', relea
         '--previous',
         `HARD,0,OK,OK,OK,${service.output}`,
       )
-      service.output = (await recallMemory(options, host.probes)) ?? service.output
+      service.output = (await loadMemory(options, host.probes)) ?? service.output
     }
     expect(readMemory(monitor.services[0]?.output ?? '')).toMatchObject({ state: 'CRITICAL' })
     const mails: string[][] = []
@@ -222,7 +222,7 @@ describe.each(takeSample(releasesWith('looks'), 4))('%s', release => {
 
   test('its stored certificates are still known', async () => {
     using host = upgrade(release)
-    const { lastCertificates } = await recallCertificates(
+    const { lastCertificates } = await addSavedCertificates(
       snapshotOf(release, 'healthy'),
       readOptions(),
       host.probes,
@@ -304,7 +304,7 @@ describe.each(releasesWith('director/door'))('the past that %s has stored', rele
       expect(listEarlierOccurrences(snapshot, 'outage'), run).toHaveLength(2)
       expect(Number(snapshot.sightings?.run?.ended) < time).toBe(run === 'first')
     }
-    expect(await recallUsedPools(next, readOptions(), probes)).toEqual(['web'])
+    expect(await loadUsedPools(next, readOptions(), probes)).toEqual(['web'])
   })
 
   test('its saved look still knows when its troubles began', () => {
@@ -327,7 +327,7 @@ describe.each(releasesWith('director/door'))('the past that %s has stored', rele
     using host = upgrade(release, 'director/store')
     const [, name = '', inode] = /^traffic-(.*)-(\d+)$/.exec(findFile(host.own, 'traffic-HAProxy')) ?? []
     const probes = { ...host.probes, describeFile: async () => success({ inode }) } as unknown as Probes
-    const { subjects } = await recallTraffic(name, probes, deadline)
+    const { subjects } = await loadTraffic(name, probes, deadline)
     expect(sumBuckets(subjects.get('web')?.stretches ?? []).requests).toBeGreaterThan(0)
   })
 

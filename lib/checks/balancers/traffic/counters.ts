@@ -2,7 +2,7 @@
 import { type Deadline, remaining } from '@lvs/plugin'
 import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
-import { continueTraffic, type Memory, recallTraffic } from './memory.ts'
+import { continueTraffic, loadTraffic, type Memory } from './memory.ts'
 import {
   failureKinds,
   maxRunIntervalSeconds,
@@ -72,7 +72,7 @@ export async function followCounters(
   deadline: Deadline,
 ): Promise<Map<string, Traffic>> {
   let last: Taken = { ...first, time: deadline.today() }
-  const memory = await recallTraffic<StoredReading>(name, probes, deadline)
+  const memory = await loadTraffic<StoredReading>(name, probes, deadline)
   const start: Taken | undefined = findStart(memory, last) ?? earlier
   const taken: Taken[] = start === undefined ? [last] : [last, start]
   for (const milliseconds of readAgain === undefined ? [] : pauses) {

@@ -78,7 +78,7 @@ export async function openOfNamespace<Content>(
 }
 
 /** @param name tells this source from the others of its host */
-export async function recallTraffic<Own = never>(
+export async function loadTraffic<Own = never>(
   name: string,
   probes: Probes,
   deadline: Deadline,

@@ -4,7 +4,7 @@ import type { Deadline } from '@lvs/plugin'
 import { groupAlike } from '#core/group-alike.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { LoggedRequest } from './logged-request.ts'
-import { continueTraffic, keyOfAll, recallTraffic } from './memory.ts'
+import { continueTraffic, keyOfAll, loadTraffic } from './memory.ts'
 import { findLosses, type Loss, markFailed } from './pages/lost.ts'
 import {
   collectClients,
@@ -12,9 +12,9 @@ import {
   type LoadedConfig,
   listPages,
   type Page,
-  rememberPages,
   scopeOf,
   selectKnown,
+  selectPagesToSave,
 } from './pages/page.ts'
 import { rateWaits } from './pages/slow.ts'
 import { summarizeSubjects } from './subjects.ts'
@@ -46,7 +46,7 @@ export async function followRequests(
   deadline: Deadline,
 ): Promise<Map<string, Traffic>> {
   const time: number = deadline.today()
-  const memory = await recallTraffic<readonly KnownPage[]>(name, probes, deadline)
+  const memory = await loadTraffic<readonly KnownPage[]>(name, probes, deadline)
   const known: KnownPage[] = selectKnown(memory.own, time)
   const pages: Page[] = listPages(withoutOldDenials(sampleFloods(logged, hasUsualAnswers)), known, config)
   const losses: Loss[] = findLosses(pages, time)
@@ -72,7 +72,7 @@ export async function followRequests(
   const slowPages: Page[] =
     slowed.size === 0 ? [] : pages.filter(({ served }) => served.some(each => slowed.has(each)))
   const harmed = new Set([...losses.map(({ page }) => page), ...slowPages])
-  const own: KnownPage[] = rememberPages(pages, harmed, isQuick, known, time, config)
+  const own: KnownPage[] = selectPagesToSave(pages, harmed, isQuick, known, time, config)
   const all = await continueTraffic(memory, { source: 'log', time, stretches: buckets, pasts, own })
   return new Map([...all].map(([key, traffic]) => [key, { ...traffic, ...summaries.get(key)?.details }]))
 }

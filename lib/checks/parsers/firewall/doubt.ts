@@ -83,7 +83,7 @@ function listPassing({ passed, ends }: Walk): PacketPath[] {
 const clientPorts: Range = [32_768, 60_999]
 
 /** What ordinary clients do. judgeLimits() reports the limits that are too low for them. */
-const assumeHabits: Assume = (condition, packet) => {
+const assumeUsualClient: Assume = (condition, packet) => {
   switch (condition.on) {
     case 'limit':
       return 'yes'
@@ -143,18 +143,19 @@ function isOwnAddress({ on }: Condition, { isRedirected }: Traced): boolean {
 
 function isUnknown(condition: Condition, packet: Traced): boolean {
   if (isOwnAddress(condition, packet)) return true
-  if (varying.includes(condition.on) || matchAll([condition], packet, assumeHabits) !== 'maybe') return false
+  if (varying.includes(condition.on) || matchAll([condition], packet, assumeUsualClient) !== 'maybe')
+    return false
   if (condition.on === 'any') return condition.lists.some(list => list.some(each => isUnknown(each, packet)))
   return (condition.on !== 'port' && condition.on !== 'source port') || isClientPort(condition, packet)
 }
 
-const ofAnyClient: Assumptions = { assume: assumeHabits, isUnknown }
+const ofAnyClient: Assumptions = { assume: assumeUsualClient, isUnknown }
 
 /** No rule names the address of this client. */
 const ofStranger: Assumptions = {
   assume: (condition, packet) =>
     condition.on === 'source' || (condition.on === 'address' && !isOwnAddress(condition, packet))
       ? 'no'
-      : assumeHabits(condition, packet),
+      : assumeUsualClient(condition, packet),
   isUnknown,
 }

@@ -84,7 +84,7 @@ export function findLogErrors(
   recent: ReadonlySet<LogLine> = new Set(lines),
 ): readonly LogError[] {
   const bundles = new Map<string, Bundle>()
-  const find = rememberMatches(present.config)
+  const find = cacheMatches(present.config)
   for (const [at, line] of lines.entries()) {
     removeEnded(bundles, line)
     refresh(bundles, line)
@@ -128,7 +128,7 @@ const sameOutbreak = 60_000
 export function listOutbreaks(lines: readonly LogLine[]): readonly LogError[] {
   const open = new Map<string, Bundle>()
   const found: LogError[] = []
-  const find = rememberMatches(unseenConfig)
+  const find = cacheMatches(unseenConfig)
   for (const [at, line] of lines.entries()) {
     removeEnded(open, line)
     const match = find(line)
@@ -148,7 +148,7 @@ export function listOutbreaks(lines: readonly LogLine[]): readonly LogError[] {
 }
 
 /** Some lines are repeated thousands of times. */
-function rememberMatches(config: JudgedConfig | undefined): (line: LogLine) => LogErrorMatch | undefined {
+function cacheMatches(config: JudgedConfig | undefined): (line: LogLine) => LogErrorMatch | undefined {
   const found = new Map<string, LogErrorMatch | undefined>()
   return line => {
     const key = `${line.source} ${line.child} ${line.priority} ${line.text}`

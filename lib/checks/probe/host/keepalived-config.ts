@@ -13,7 +13,7 @@ import { findKeepalived, type KeepalivedReading } from './keepalived.ts'
 import { explainSeveral, explainTwoFiles, hidesOwnKeepalived, isOwnExpected } from './keepalived-choice.ts'
 import { findDefaultConfig, findFileOf } from './keepalived-file.ts'
 import { guessManager, type Manager, readManager } from './keepalived-manager.ts'
-import { type ConfigRequest, recallKeepalived, rememberKeepalived } from './keepalived-memory.ts'
+import { type ConfigRequest, loadKeepalivedState, saveKeepalivedState } from './keepalived-memory.ts'
 import { asContained, relate } from './keepalived-owner.ts'
 import type { Names } from './keepalived-pid-files.ts'
 import type { Keepalived } from './keepalived-process.ts'
@@ -156,7 +156,7 @@ async function locateRunning(
   for (const key of new Set([config, path])) {
     // The option -s alone does not make a file the usual one of this host.
     const known = { path, isInside, manager, namespace: key === undefined ? undefined : namespace }
-    await rememberKeepalived({ ...request, config: key }, known, probes)
+    await saveKeepalivedState({ ...request, config: key }, known, probes)
   }
   return success({
     path,
@@ -206,7 +206,7 @@ async function locateStopped(
   probes: ProbesWithState,
 ): Promise<ConfigLocation> {
   const { config, configId } = request
-  const recalled = await recallKeepalived(request, probes)
+  const recalled = await loadKeepalivedState(request, probes)
   const known =
     config === undefined && recalled && (await isOwnExpected(undefined, probes)) ? undefined : recalled
   const path = config ?? known?.path ?? ofService

@@ -50,7 +50,7 @@ async function describeSystem(probes: ProbesWithState): Promise<Stored> {
   return { boot: boot.trim(), system: valueIfOk(first)?.started }
 }
 
-export async function recallKeepalived(
+export async function loadKeepalivedState(
   request: ConfigRequest,
   probes: ProbesWithState,
 ): Promise<Known | undefined> {
@@ -65,12 +65,12 @@ export async function recallKeepalived(
 const lastingKeys: readonly string[] = ['engine', 'id', 'pod', 'unit', 'isContainer', 'isCopied']
 
 /** Writes only after a change. A plain keepalived needs no entry, but it replaces an earlier one. */
-export async function rememberKeepalived(
+export async function saveKeepalivedState(
   request: ConfigRequest,
   seen: Known,
   probes: ProbesWithState,
 ): Promise<void> {
-  const before = await recallKeepalived(request, probes)
+  const before = await loadKeepalivedState(request, probes)
   const { path, isInside, manager, namespace } = seen
   const isPlain = manager === undefined && namespace === undefined
   const known = isPlain

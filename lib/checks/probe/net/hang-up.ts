@@ -7,7 +7,7 @@ import type { Reply, Turn } from '#parsers/greeting/turn.ts'
 import { countGarbage, release } from '../force-gc.ts'
 import { closing } from './closing.ts'
 import type { Target } from './target.ts'
-import { findHabit, nrpePort } from './usual-ports.ts'
+import { findPortConvention, nrpePort } from './usual-ports.ts'
 
 /** Milliseconds for each answer after the greeting, and for a server that owes none to close its side. */
 const waits = { answer: 2_000, close: 500 }
@@ -54,7 +54,7 @@ function finish(socket: Socket, end: () => Promise<void>): void {
 }
 
 async function takeLeave(plain: Socket, target: Target, heard: Buffer): Promise<void> {
-  const { startsWithTls, greetingMs } = findHabit(target.port)
+  const { startsWithTls, greetingMs } = findPortConvention(target.port)
   const isUntouched: boolean = !('encrypted' in plain) && heard.length === 0 && plain.readableLength === 0
   if (isUntouched && target.port === nrpePort) return leaveNrpe(plain, target)
   const needsTls: boolean = isUntouched && (target.tls !== undefined || startsWithTls)

@@ -1,5 +1,5 @@
 /** What the server at a port usually expects, before it has sent anything. */
-interface Habit {
+interface PortConvention {
   /** The client must begin with a TLS handshake. */
   readonly startsWithTls: boolean
   /** How long a probe waits for a greeting before it leaves. */
@@ -24,7 +24,7 @@ const unknownMs = 1_000
 /** If a client leaves before HAProxy has reached the back end, HAProxy resets that connection, and both log an error. */
 const proxyMs = 500
 
-export function findHabit(port: number): Habit {
+export function findPortConvention(port: number): PortConvention {
   const startsWithTls: boolean = tls.includes(port)
   if (greeting.includes(port)) return { startsWithTls, greetingMs: lateMs }
   if (startsWithTls || web.includes(port)) return { startsWithTls, greetingMs: 0 }

@@ -14,7 +14,7 @@ import { hintToPass, hintToRaise, nameChain, nameRule } from './words.ts'
 const report = makeReporter(packetFilterRules)
 
 /** Something that ordinary clients do, and that a rule may punish. */
-interface ClientHabit {
+interface ClientBehaviour {
   readonly limit: 'rate' | 'connections' | 'bytes' | 'chance' | 'length'
   readonly isMetBy: (condition: Condition) => boolean
   readonly concerns: (packet: Packet) => boolean
@@ -35,7 +35,7 @@ const isFirst = ({ flags = ['syn'], port }: Packet) => flags.join() === 'syn' &&
 /** For SSH or mail, a few connections of each client are enough. */
 const mayBeWeb = ({ port = 0 }: Packet) => port === 80 || port === 443 || (port >= 8000 && port < 9000)
 
-const habits: readonly ClientHabit[] = [
+const clientBehaviours: readonly ClientBehaviour[] = [
   {
     limit: 'rate',
     isMetBy: each => each.on === 'limit' && each.perSecond <= fewPerSecond,
@@ -85,7 +85,7 @@ export function judgeLimits<J extends Journey>(
   nameServices: (journeys: readonly J[]) => string,
   factsOf: (journeys: readonly J[]) => Pick<Finding, 'about' | 'clients'>,
 ): Finding[] {
-  return habits.flatMap(({ limit: kind, isMetBy, concerns, change, describe }) => {
+  return clientBehaviours.flatMap(({ limit: kind, isMetBy, concerns, change, describe }) => {
     const limits = ruleset.flatMap(chain =>
       chain.rules.filter(({ conditions }) => conditions.some(isMetBy)).map(rule => ({ chain, rule })),
     )

@@ -2,8 +2,8 @@
 
 import {
   continueTraffic,
+  loadTraffic,
   minFailures,
-  recallTraffic,
   type TimeBucket,
   type Traffic,
 } from '@lvs/checks/balancers'
@@ -42,7 +42,7 @@ export async function followConnections(
   const pools: PoolEntries[] = sortEntries(services, connections)
   if (pools.length === 0) return []
   const buckets = countConnections(pools, oneIn === undefined)
-  const memory = await recallTraffic('ipvs', probes, deadline)
+  const memory = await loadTraffic('ipvs', probes, deadline)
   const counted = await continueTraffic(memory, { source: 'connections', time, stretches: buckets })
   const scaled = [...counted, ...(await followHandshakes(pools, list, probes, deadline))].map(
     ([key, each]): [string, Traffic] => [
@@ -65,7 +65,7 @@ async function followHandshakes(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Map<string, Traffic>> {
-  const memory = await recallTraffic<KeptHandshakes>('ipvs-handshakes', probes, deadline)
+  const memory = await loadTraffic<KeptHandshakes>('ipvs-handshakes', probes, deadline)
   const times = new Map(findTimes(connections))
   // Only new connections show the timeouts. Without them, the old ones would look young.
   const mayLackNew: boolean = connections.filter(isUnanswered).length >= 2 * minFailures
@@ -84,7 +84,7 @@ async function followLifetimes(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Map<string, Traffic>> {
-  const memory = await recallTraffic('ipvs-lifetimes', probes, deadline)
+  const memory = await loadTraffic('ipvs-lifetimes', probes, deadline)
   const known = new Set(memory.subjects.keys().map(key => key.split('\n', 1)[0]))
   const watched = new Map<string, Glimpse[]>(
     pools.filter(each => known.has(each.key) || isSuspicious(each)).map(({ key }) => [key, []]),

@@ -1,6 +1,6 @@
 import { formatEndpoint, parseEndpoint } from '@lvs/checks/core'
 import type { Protocol } from '@lvs/checks/parsers'
-import { findHabit, type HttpRequest, type ProxyVersion, type Target } from '@lvs/checks/probe'
+import { findPortConvention, type HttpRequest, type ProxyVersion, type Target } from '@lvs/checks/probe'
 import { version } from '@lvs/checks/runtime'
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 import type { Context } from '#agent/run-check.ts'
@@ -47,7 +47,7 @@ export async function identify(door: Door, context: Context): Promise<Responder>
     return { kind: 'exchange', ...tried }
   if (notForHttp.has(door.port)) return { kind: 'tcp' }
   if (door.port !== 80 && door.port !== 443) {
-    const patience: number = Math.max(seconds.greeting, findHabit(door.port).greetingMs / 1000)
+    const patience: number = Math.max(seconds.greeting, findPortConvention(door.port).greetingMs / 1000)
     const heard = await probes.tcp({ target, expect: ['\n'] }, withinSeconds(patience, deadline))
     if (heard.ok && heard.value.bytes > 0) {
       const protocol: Protocol | undefined = guessByGreeting(heard.value.received)

@@ -104,7 +104,7 @@ export function findLastSuccess({ known, served }: Page): number {
 }
 
 /** For the next look. A harmed page keeps its place and its age, and the pages with the most requests follow. */
-export function rememberPages(
+export function selectPagesToSave(
   pages: readonly Page[],
   harmed: ReadonlySet<Page>,
   isQuick: ReadonlyMap<Page, boolean>,

@@ -45,18 +45,18 @@ export function createLines(
   const unknown = new Map(strangers.map(each => [`${each.line} ${each.file}`, each]))
   const all = configs.flatMap(({ sources }) => listFiles(sources))
   const texts = new Map(all.map(({ path, text }) => [path, text]))
-  const readFile = remember(path => {
+  const readFile = memoize(path => {
     const lines = texts.get(path)?.split('\n') ?? []
     return { lines, secretIn: findSecretLines(lines) }
   })
-  const readExpanded = remember(() => {
+  const readExpanded = memoize(() => {
     const lines = configs.flatMap(
       ({ sources, configId, version }) => expand(sources, configId, version).lines,
     )
     const places = Map.groupBy(lines.entries(), ([, { file, line }]) => `${line} ${file}`)
     return { places, secretIn: findSecretLines(lines.map(({ text }) => text)) }
   })
-  const find = remember((place): Line | undefined => {
+  const find = memoize((place): Line | undefined => {
     const file = readFile(place.slice(place.indexOf(' ') + 1))
     const at = Number.parseInt(place, 10) - 1
     const text = file.lines[at]
@@ -92,7 +92,7 @@ export function createLines(
   }
 }
 
-function remember<T>(make: (key: string) => T): (key: string) => T {
+function memoize<T>(make: (key: string) => T): (key: string) => T {
   const known = new Map<string, T>()
   return key => known.getOrInsertComputed(key, make)
 }

@@ -25,7 +25,7 @@ import { SshConnections } from './ssh-connections.ts'
 import { Standstill } from './standstill.ts'
 import { makeMainOffer } from './thread.ts'
 import { Overrun, type StartThread, Threads, threadMegabytes } from './threads.ts'
-import { rememberFiles } from './unchanged-files.ts'
+import { cacheFiles } from './unchanged-files.ts'
 
 interface Limits {
   readonly checks: number
@@ -53,7 +53,7 @@ export class Runner {
   readonly #log: Log
   readonly #calls = new Recent<Call>()
   readonly #standstill = new Standstill()
-  readonly #probes = rememberFiles({ ...world, match: (...asked) => this.#match(...asked) })
+  readonly #probes = cacheFiles({ ...world, match: (...asked) => this.#match(...asked) })
 
   constructor(registry: Loaders, limits: Limits, startThread: StartThread, log: Log) {
     this.#registry = registry

@@ -9,7 +9,7 @@ import { openChannel } from './channel.ts'
 import { type Limit, toDeadline, toLimit } from './limit.ts'
 import { type Variables, withVariables } from './order.ts'
 import type { SshConnections } from './ssh-connections.ts'
-import { rememberFiles } from './unchanged-files.ts'
+import { cacheFiles } from './unchanged-files.ts'
 
 /** The main thread is responsible for all programs. Those of a thread that was ended would remain as zombies. */
 export type MainOffer = {
@@ -44,7 +44,7 @@ export function serveThread(registry: Loaders): void {
     match: (_, ...asked) => world.match(...asked),
   }
   const main = openChannel<MainOffer>(parentPort, offer)
-  const probes = rememberFiles({
+  const probes = cacheFiles({
     ...world,
     command: (program, argv, deadline) =>
       main.call('command', deadline.signal, program, argv, toLimit(deadline)),

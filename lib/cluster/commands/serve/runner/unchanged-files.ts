@@ -6,7 +6,7 @@ import { sharedRoutes } from '#probe/share-routes.ts'
 const keptBytes = 2_000_000
 
 /** Probes that read a file again only if it has changed. They also keep what keepalived.conf contains. */
-export function rememberFiles(probes: Probes): Probes {
+export function cacheFiles(probes: Probes): Probes {
   const files = new Memory<Buffer>()
   const configs = new Memory<ConfigFiles>()
   return {

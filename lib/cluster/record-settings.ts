@@ -13,7 +13,7 @@ import { type HostPast, hostPastSchema, maxSections, type Section } from './wire
 import type { Snapshot } from './wire/snapshot.ts'
 
 /** Adds the past to a look at a whole cluster, and stores this look for the next one. */
-export async function rememberSettings(
+export async function recordSettings(
   snapshot: Snapshot,
   key: ClusterKey,
   probes: Probes,

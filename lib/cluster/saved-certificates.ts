@@ -7,7 +7,7 @@ import { type Certificate, certificateSchema } from './wire/certificate.ts'
 import type { Snapshot } from './wire/snapshot.ts'
 
 /** Adds the certificates that earlier runs have seen, and stores those of this look for the next one. */
-export async function recallCertificates(
+export async function addSavedCertificates(
   snapshot: Snapshot,
   options: ClusterOptions,
   probes: Probes,
