@@ -6,7 +6,7 @@ import { failure, noteGap, openStored, type Probes } from '@lvs/checks/probe'
 import { worst } from '@lvs/plugin'
 import { storeGap } from '@lvs/plugin/runner'
 import { nameInCache } from './collect/last-known.ts'
-import { isAftermath } from './diagnose/aftermath.ts'
+import { belongsToEarlierIncident } from './diagnose/earlier-incident.ts'
 import { makeCluster } from './model/cluster.ts'
 import { hostsOf } from './model/problem.ts'
 import { clusterFiles, listKeys } from './probe/stored-files.ts'
@@ -86,7 +86,7 @@ function summarize(snapshot: Snapshot): Pick<Heading, 'state' | 'verdict'> {
     faults
       .map(fault => {
         const { cause, alike, state, clients, isPlanned } = fault
-        const past: string = isAftermath(fault, cluster) ? ' aftermath' : ''
+        const past: string = belongsToEarlierIncident(fault, cluster) ? ' aftermath' : ''
         const subjects = alike.flatMap(({ about }) => Object.values(about).flat())
         return `${[cause.rule, state, clients, isPlanned, hostsOf(alike).sort(), [...new Set(subjects)].sort()]}${past}`
       })

@@ -94,7 +94,7 @@ function readDirector(
       instances?.map(each => markFollower(each, failing, snapshot.leaderScripts ?? [])),
     ),
     failing,
-    stoppers: readStoppers(reports),
+    stoppers: readStoppingScripts(reports),
     stuck,
     lostAdverts: isUnheard ? [...lostAdverts, 'in' as const] : lostAdverts,
     isActive:
@@ -113,7 +113,7 @@ function readDirector(
 }
 
 /** Agents before 0.13.0 do not report whether the user of the script may stop keepalived. */
-function readStoppers(reports: readonly Report[]): Director['stoppers'] {
+function readStoppingScripts(reports: readonly Report[]): Director['stoppers'] {
   return new Map(
     reports
       .flatMap(({ stoppers = [] }) => stoppers)

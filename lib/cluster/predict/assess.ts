@@ -24,10 +24,10 @@ import {
   playAll,
 } from './moves.ts'
 import { describeDifferences, judgeGateway } from './path/differences.ts'
-import type { Aftermath } from './path/follow.ts'
-import { listScripts } from './path/handicaps.ts'
+import type { StateAfterEvent } from './path/follow.ts'
 import { judgeServicePaths } from './path/judge.ts'
-import { listProven } from './path/precedents.ts'
+import { listProven } from './path/past-failovers.ts'
+import { listScripts } from './path/standby-faults.ts'
 import {
   countBroken,
   makePrediction,
@@ -154,7 +154,7 @@ function joinCourses(earlier: ServiceCourse, later: ServiceCourse): ServiceCours
 }
 
 /** An event that moves no VIP is only safe if clients pass each hop as it is. */
-export function judgeIdle(cluster: Cluster): Pick<Aftermath, 'vips'> & Pick<Prediction, 'concerns'> {
+export function judgeIdle(cluster: Cluster): Pick<StateAfterEvent, 'vips'> & Pick<Prediction, 'concerns'> {
   const { after, vips } = playAll(cluster, [makeIdleEvent(cluster)])
   const doubts = listGeneralDoubts(cluster)
   const aftermath = { events: [], after, vips, services: [], isPlanned: false }

@@ -25,7 +25,7 @@ import { predictServerFailure } from './services/server.ts'
 import { listSubjects } from './services/subjects.ts'
 import { judgeUnknownPools } from './services/takeover.ts'
 import { explainStay } from './stay.ts'
-import { applyStopper, qualifyScripts } from './stoppers.ts'
+import { applyStoppingScript, qualifyScripts } from './stopping-scripts.ts'
 import { cannotPredict, joinServices, unpredictable } from './words.ts'
 
 /** A director dies, or one of its trackers fails. */
@@ -81,7 +81,7 @@ export function predictFailure(cluster: Cluster, failures: readonly [Failure, ..
   })
   const promotions = listPromotions(cluster, events)
   const played = assess(cluster, { kind: 'fail', ...failures[0] }, [
-    ...events.map(each => applyStopper(each, cluster)),
+    ...events.map(each => applyStoppingScript(each, cluster)),
     ...promotions,
   ])
   const { after, ...prediction } = qualifyScripts(played, events, cluster)

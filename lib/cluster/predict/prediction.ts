@@ -86,7 +86,7 @@ export function describeQuestion(question: Question): string {
 }
 
 /** Beside a bad verdict, they would mislead. */
-export function listPrecedents(predictions: readonly Prediction[]): string[] {
+export function listPastFailovers(predictions: readonly Prediction[]): string[] {
   return predictions.every(isAllowed) ? unique(predictions.flatMap(({ precedents = [] }) => precedents)) : []
 }
 

@@ -13,7 +13,7 @@ import type { Concern } from '#model/problem.ts'
 import type { ServiceCourse } from '#simulation/ipvs/course.ts'
 import type { Replica } from '#wire/replication.ts'
 import type { Move } from './moves.ts'
-import { groupArrivals } from './path/handicaps.ts'
+import { groupArrivals } from './path/standby-faults.ts'
 import type { Subject } from './services/subjects.ts'
 import { aboutServices, cannotPredict } from './words.ts'
 

@@ -14,7 +14,7 @@ import { judgeQuestion } from './pager/judge.ts'
 import { makeRobust, maxBodyLines, writeStep } from './pager/mail.ts'
 import { measureCluster } from './rates.ts'
 import { type Summary, summarizeCluster } from './summary.ts'
-import { usualRoom } from './words/first-line.ts'
+import { usualFreeLength } from './words/first-line.ts'
 import { describeUntested, listTestedStandbys } from './words/local-services.ts'
 import { formatMoment, makeTimeline } from './words/timeline.ts'
 
@@ -70,7 +70,7 @@ function judgeFaults(cluster: Cluster, options: ClusterOptions): Finding {
   return {
     ...main,
     state: summary.state,
-    text: step !== undefined && step.length <= usualRoom ? step : line,
+    text: step !== undefined && step.length <= usualFreeLength ? step : line,
     explanation: [...rest, ...summary.basis],
     metrics,
     children: [...others, ...main.children, ...notes, ...history],

@@ -15,7 +15,7 @@ import { isMistakeInFile } from '#rules/rule-index.ts'
 import { type Line, listTexts, makeCauseLines, makeLines } from './words/budget.ts'
 import { describeHarms, isMeasured } from './words/clients.ts'
 import { type Brief, summarizeConsequences } from './words/consequences.ts'
-import { usualRoom, writeFirstLine } from './words/first-line.ts'
+import { usualFreeLength, writeFirstLine } from './words/first-line.ts'
 import { adviseHealthCheck, describeDisagreement, isFirstStep } from './words/health-checks.ts'
 import { describeCause, describeEvidence, describeFullDisks, describeVacancy } from './words/sentence.ts'
 import { adviseOnShared, describeShared } from './words/shared.ts'
@@ -134,7 +134,7 @@ export function explainFault(fault: Fault, cluster: Cluster, details: Details, s
     each => (each === undefined ? [] : lowerFirst(each)),
   )
   const maxLength: number = Math.min(
-    usualRoom,
+    usualFreeLength,
     maxFirstLineLength - `${cluster.name.slice(0, 50)} is CRITICAL: `.length,
   )
   const arrange = (end: string): { line: string; body: Line[] } => {

@@ -1,8 +1,8 @@
 import { describeSkipped } from '@lvs/checks/balancers'
 import { type State, worst } from '@lvs/plugin'
 import { count, withVerb } from '@lvs/plugin/text'
-import { foreseeAtRest, type RestingOutlook } from '#diagnose/at-rest.ts'
 import type { Details } from '#diagnose/details.ts'
+import { type FailoverRisks, findFailoverRisks } from '#diagnose/failover-risks.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import { isUnexplained } from '#model/group/group-faults.ts'
@@ -42,7 +42,7 @@ export interface Summary {
   /** More remarks, about the directors whose configuration is unknown. */
   readonly unknowns: readonly string[]
   /** The next failover. It omits what would only repeat a fault. */
-  readonly outlook: RestingOutlook | undefined
+  readonly outlook: FailoverRisks | undefined
   /** Returns the words for one of these faults. They are written once, at the first call. */
   explain(fault: Fault): Explanation
 }
@@ -68,7 +68,7 @@ export function summarizeCluster(cluster: Cluster, foresees = true): Summary {
         fault === first ? describeWell(cluster, faults) : undefined,
       )
     })
-  const outlook = foresees ? foreseeAtRest(cluster) : undefined
+  const outlook = foresees ? findFailoverRisks(cluster) : undefined
   const isHurt: boolean = causes.some(({ hurtsUsers }) => hurtsUsers)
   const brief: string | undefined = describeBrief(cluster)
   const calm = (): string => (brief === undefined ? describeHealthy(cluster) : `${noLastingFault}. ${brief}`)

@@ -155,11 +155,11 @@ export type MoreAnswers = {
 export function addAnswers(answer: string, more: MoreAnswers, isNrpe: boolean): string {
   return Object.entries(more).reduce((sent, [key, line]) => {
     const longer = `${sent.trimEnd().slice(0, -1)},"${key}":${line.trimEnd()}}\n`
-    return Buffer.byteLength(longer) < findRoom(isNrpe) ? longer : sent
+    return Buffer.byteLength(longer) < findMaxAnswerBytes(isNrpe) ? longer : sent
   }, answer)
 }
 
-function findRoom(isNrpe: boolean): number {
+function findMaxAnswerBytes(isNrpe: boolean): number {
   return isNrpe ? limit : outputLimits.other / 2
 }
 
@@ -170,7 +170,7 @@ export function addSettings(answer: string, sections: readonly Section[], isNrpe
   const measure = ({ used = '', pending = '' }: Section): number => used.length + pending.length
   const largest: Section = sections.reduce((one, other) => (measure(other) > measure(one) ? other : one))
   if (longer !== answer || measure(largest) === 0) return longer
-  const gap: string = `the answer would exceed the limit of ${formatSize(findRoom(isNrpe))}${isNrpe ? ', so use ssh' : ''}`
+  const gap: string = `the answer would exceed the limit of ${formatSize(findMaxAnswerBytes(isNrpe))}${isNrpe ? ', so use ssh' : ''}`
   const shorter = sections.map(each => (each === largest ? { name: each.name, kind: each.kind, gap } : each))
   return addSettings(answer, shorter, isNrpe)
 }

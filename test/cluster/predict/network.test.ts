@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { makeSection } from '../../../lib/cluster/agent/settings/section.ts'
-import { foreseeAtRest } from '../../../lib/cluster/diagnose/at-rest.ts'
+import { findFailoverRisks } from '../../../lib/cluster/diagnose/failover-risks.ts'
 import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
 import * as network from '../../../lib/cluster/parsers/settings/network.ts'
 import { predictFailure } from '../../../lib/cluster/predict/failures.ts'
@@ -92,7 +92,7 @@ describe('the network of the standby differs', () => {
     expect(stateOf(predictFailure(cluster, death))).toBe(state)
     expect(stateOf(predictFailure(cluster, [{ host: 'lvs2' }]))).toBe('OK')
     // Only certain harm notifies.
-    expect(foreseeAtRest(cluster)?.weaknesses).toHaveLength(state === 'CRITICAL' ? 1 : 0)
+    expect(findFailoverRisks(cluster)?.weaknesses).toHaveLength(state === 'CRITICAL' ? 1 : 0)
   })
 
   test('a tested failover answers a doubt, but not a known problem', async () => {

@@ -63,7 +63,7 @@ export interface Evidence {
   readonly ofWebsite: (name: string) => readonly Entry[]
   readonly ofVip: (address: string) => readonly Entry[]
   /** undefined if no run has seen the VIP of this service move in that direction. */
-  readonly ofFailover: (service: Service, next: Handover) => Precedent | undefined
+  readonly ofFailover: (service: Service, next: Handover) => PastFailover | undefined
   readonly websites: Records
   /** The real servers and back ends, as each director sees them. */
   readonly listServers: () => Records
@@ -79,7 +79,7 @@ export interface Handover {
 }
 
 /** A Precedent is a failover that has happened. */
-export interface Precedent {
+export interface PastFailover {
   readonly time: number
   /** Why it proves nothing: `it is more than 90 days old`. */
   readonly flaw: string | undefined

@@ -6,7 +6,7 @@ import type { Failover, HostSums } from '#wire/failovers.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import type { Parts, Service } from '../parts.ts'
 import { sumHosts } from '../settings/sums.ts'
-import type { Evidence, Handover, Precedent } from './evidence.ts'
+import type { Evidence, Handover, PastFailover } from './evidence.ts'
 
 const maxDays: number = 90
 
@@ -41,7 +41,7 @@ export function indexFailovers(snapshot: Snapshot, parts: Parts): Evidence['ofFa
       .find(Boolean)
   }
   return (service, next) => {
-    const found: Precedent[] = all
+    const found: PastFailover[] = all
       .filter(
         ({ from, to, vips }) => from === next.from && to === next.to && vips.includes(service.vip ?? ''),
       )

@@ -12,8 +12,8 @@ import { writeCommandLine } from '#site/options/command-line.ts'
 import type { SectionDifference } from '#wire/settings/pack.ts'
 import type { Move } from '../moves.ts'
 import { addHost, serviceFails } from '../words.ts'
-import { groupArrivals } from './handicaps.ts'
 import { compareNetworks } from './standby.ts'
+import { groupArrivals } from './standby-faults.ts'
 
 interface Handover {
   readonly holder: string

@@ -14,13 +14,13 @@ import { judgeTakeover } from '../services/takeover.ts'
 import { describeUnknownHolder } from '../words.ts'
 import { checkDrop, judgeStaleDrops } from './drops.ts'
 import { checkFiles, checkFilter, checkServer, checkService, checkSources } from './evidence.ts'
-import { judgeFixedGateways, judgeHandicaps, judgeNotifyScripts } from './handicaps.ts'
 import { type Hop, type HopName, hopNames, type Visit, yes } from './hop.ts'
-import { applyPrecedent, indexHandovers } from './precedents.ts'
+import { applyPastFailover, indexHandovers } from './past-failovers.ts'
 import { checkMethod, checkNetwork } from './standby.ts'
+import { judgeFixedGateways, judgeNotifyScripts, judgeStandbyFaults } from './standby-faults.ts'
 
 /** The cluster after some events, as the simulation has played them. */
-export interface Aftermath {
+export interface StateAfterEvent {
   readonly events: readonly Event[]
   readonly after: Situation
   readonly vips: readonly Move[]
@@ -57,32 +57,32 @@ const blind: ServicePath['hops'] = {
   server: unknown,
 }
 
-/** @param aftermath absent for the present */
-export function followClients(cluster: Cluster, aftermath?: Aftermath): ServicePaths {
-  const objections = listObjections(cluster, aftermath)
+/** @param afterEvent absent for the present */
+export function followClients(cluster: Cluster, afterEvent?: StateAfterEvent): ServicePaths {
+  const objections = listObjections(cluster, afterEvent)
   const findObjection = indexObjections(objections)
-  const { after: situation = cluster.situation, vips: moves = [], services = [] } = aftermath ?? {}
+  const { after: situation = cluster.situation, vips: moves = [], services = [] } = afterEvent ?? {}
   const moveOf = new Map<string | undefined, Move>(moves.flatMap(each => each.vips.map(vip => [vip, each])))
   const courseOf = new Map(services.map(each => [each.key, each]))
-  const files: Hop = aftermath ? checkFiles(cluster, situation) : yes
-  const unmanaged: Hop = aftermath ? checkUnmanaged(cluster, aftermath) : yes
-  const usual: readonly string[] = findUsualHolder(cluster, aftermath)
-  const handovers = indexHandovers(aftermath?.events, moves)
+  const files: Hop = afterEvent ? checkFiles(cluster, situation) : yes
+  const unmanaged: Hop = afterEvent ? checkUnmanaged(cluster, afterEvent) : yes
+  const usual: readonly string[] = findUsualHolder(cluster, afterEvent)
+  const handovers = indexHandovers(afterEvent?.events, moves)
 
   const follow = (service: Service | undefined, vip: string | undefined): ServicePath['hops'] => {
     const [move, seen] = [moveOf.get(vip), cluster.findVip(vip)]
     const isHurt: boolean = feelsHarm(cluster, service, vip)
     const isAnswered: boolean = !isHurt && service?.answers.or(undefined) !== undefined
-    if (aftermath === undefined && (isAnswered || (service?.answers ?? seen.answersPing).or(false)))
+    if (afterEvent === undefined && (isAnswered || (service?.answers ?? seen.answersPing).or(false)))
       return open
     const course = service && courseOf.get(service.key)
-    const isManaged: boolean = aftermath ? move !== undefined : seen.instances.size > 0
+    const isManaged: boolean = afterEvent ? move !== undefined : seen.instances.size > 0
     const holders = move?.after ?? (course ? [course.director] : isManaged ? seen.holders : usual)
     const [director, after] = [cluster.findDirector(holders[0]), findSimulated(situation, holders[0] ?? '')]
     const objected = (hop: HopName): Hop | undefined => findObjection(hop, service, vip)
     const address: Hop = isManaged || vip === undefined ? yes : vouch(unmanaged, cluster, service, vip)
     if (move?.doubt || holders.length !== 1 || director === undefined || after === undefined) {
-      const isKnown: boolean = aftermath ? !move?.doubt : seen.isCertain
+      const isKnown: boolean = afterEvent ? !move?.doubt : seen.isCertain
       return {
         ...blind,
         holder: objected('holder') ?? (address.is !== 'yes' ? address : isKnown ? no : unknown),
@@ -100,7 +100,7 @@ export function followClients(cluster: Cluster, aftermath?: Aftermath): ServiceP
       objected(hop) ??
       evidence.find(({ is }) => is === 'no') ??
       evidence
-        .map(each => applyPrecedent(vouch(each, cluster, service, vip), visit, handovers.get(vip)))
+        .map(each => applyPastFailover(vouch(each, cluster, service, vip), visit, handovers.get(vip)))
         .find(({ is }) => is !== 'yes') ??
       yes
     return {
@@ -112,7 +112,7 @@ export function followClients(cluster: Cluster, aftermath?: Aftermath): ServiceP
     }
   }
 
-  const vips = new Set(aftermath ? moveOf.keys() : cluster.vips.map(({ address }) => address))
+  const vips = new Set(afterEvent ? moveOf.keys() : cluster.vips.map(({ address }) => address))
   const bare = vips.difference(new Set(cluster.services.map(({ vip }) => vip)))
   const isUndescribed: boolean =
     hasConfiguration(cluster) && cluster.directors.every(({ description, copy }) => !description && !copy)
@@ -132,9 +132,9 @@ export function findEnd({ hops }: ServicePath): HopName | undefined {
 
 type Objections = Partial<Record<HopName, readonly Concern[]>>
 
-function listObjections(cluster: Cluster, aftermath: Aftermath | undefined): Objections {
-  if (aftermath === undefined) return {}
-  const { vips, after, services, isPlanned } = aftermath
+function listObjections(cluster: Cluster, afterEvent: StateAfterEvent | undefined): Objections {
+  if (afterEvent === undefined) return {}
+  const { vips, after, services, isPlanned } = afterEvent
   const { entries = [], servers = [] } = Object.groupBy(
     judgeServices(cluster, services, { isPlanned }),
     ({ rule }) => (rule === 'service-would-be-missing' ? 'entries' : 'servers'),
@@ -142,7 +142,7 @@ function listObjections(cluster: Cluster, aftermath: Aftermath | undefined): Obj
   return {
     holder: judgeVips(vips, cluster),
     filter: judgeStaleDrops(vips, after, cluster),
-    service: [...judgeHandicaps(vips, cluster), ...judgeNotifyScripts(vips, after, cluster), ...entries],
+    service: [...judgeStandbyFaults(vips, cluster), ...judgeNotifyScripts(vips, after, cluster), ...entries],
     server: [...servers, ...judgeTakeover(vips, cluster), ...judgeFixedGateways(vips, cluster)],
   }
 }
@@ -160,20 +160,20 @@ function indexObjections(objections: Objections) {
 }
 
 /** The director that gets the clients of a firewall mark, or of an address that no instance moves. */
-function findUsualHolder({ directors }: Cluster, aftermath: Aftermath | undefined): string[] {
+function findUsualHolder({ directors }: Cluster, afterEvent: StateAfterEvent | undefined): string[] {
   const candidates =
-    aftermath === undefined
+    afterEvent === undefined
       ? directors.filter(({ isActive }) => isActive)
-      : aftermath.after.directors.filter(({ name, keepalived }) =>
-          aftermath.vips.length > 0
-            ? aftermath.vips.some(({ after }) => after.includes(name))
+      : afterEvent.after.directors.filter(({ name, keepalived }) =>
+          afterEvent.vips.length > 0
+            ? afterEvent.vips.some(({ after }) => after.includes(name))
             : keepalived === 'running' || keepalived === 'unknown',
         )
   return candidates.slice(0, 1).map(({ name }) => name)
 }
 
 /** For the addresses that no instance moves. A router or another program decides where their clients go. */
-function checkUnmanaged({ situation }: Cluster, { events, vips }: Aftermath): Hop {
+function checkUnmanaged({ situation }: Cluster, { events, vips }: StateAfterEvent): Hop {
   const leaving = events.find(({ kind }) => kind === 'dies' || kind === 'stops')
   const usesVrrp: boolean = vips.length > 0
   // A router often reaches such addresses through the VIP of an instance.

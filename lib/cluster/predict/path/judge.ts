@@ -5,12 +5,12 @@ import { nameService } from '#model/names.ts'
 import type { Concern } from '#model/problem.ts'
 import { toSiteKey } from '#site/file/service-key.ts'
 import { serviceFails, unpredictable } from '../words.ts'
-import { type Aftermath, findEnd, followClients } from './follow.ts'
+import { findEnd, followClients, type StateAfterEvent } from './follow.ts'
 import type { HopReason } from './hop.ts'
 
 /** The concerns of a prediction. Ways that end for the same reason share one. */
-export function judgeServicePaths(cluster: Cluster, aftermath: Aftermath): Concern[] {
-  const { ways, objections } = followClients(cluster, aftermath)
+export function judgeServicePaths(cluster: Cluster, afterEvent: StateAfterEvent): Concern[] {
+  const { ways, objections } = followClients(cluster, afterEvent)
   const ends = ways.flatMap(path => {
     const hop = findEnd(path)
     const { is, reason } = hop === undefined ? {} : path.hops[hop]

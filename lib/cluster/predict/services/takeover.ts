@@ -17,7 +17,7 @@ import { judgeFewer, listLacking } from './judge.ts'
 import { type Group, judgeGroups } from './outcomes.ts'
 import { findWebsites, listActive } from './subjects.ts'
 
-/** The simulation compares IPVS tables, and judgeHandicaps() reports an empty pool. */
+/** The simulation compares IPVS tables, and judgeStandbyFaults() reports an empty pool. */
 export function judgeTakeover(moves: readonly Move[], cluster: Cluster): Concern[] {
   if (listProxyTrees(cluster).length === 0) return []
   const moved = new Map(

@@ -11,7 +11,7 @@ import { explainFault } from '../explanation.ts'
 import type { Summary } from '../summary.ts'
 import { type Line, listTexts, makeCauseLines, makeLines } from '../words/budget.ts'
 import { claimsOwnRequests, describeBrief, listTargets, noLastingFault } from '../words/clients.ts'
-import { usualRoom, writeFirstLine } from '../words/first-line.ts'
+import { usualFreeLength, writeFirstLine } from '../words/first-line.ts'
 import { makeStep, type NextStep } from '../words/steps.ts'
 import { describeBasis } from '../words/traffic.ts'
 import {
@@ -162,7 +162,7 @@ function reportAlarms(
   // The usual mail of Nagios has only the first line.
   const whole: string | undefined = step && `${makeRobust(line)}. ${upperFirst(step)}`
   const needsNextLine: boolean = Boolean(isContinuation(rest[0]) || words.details.inquiry?.isLead)
-  const hasStep: boolean = whole !== undefined && whole.length <= usualRoom && !needsNextLine
+  const hasStep: boolean = whole !== undefined && whole.length <= usualFreeLength && !needsNextLine
   const head: Finding = report(
     cause,
     writer.stateOf(listLevels(alarms)),

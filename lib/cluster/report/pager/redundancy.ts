@@ -3,8 +3,8 @@
 import { type Action, describeAge, inspect, unique } from '@lvs/checks/core'
 import { overload } from '@lvs/plugin/runner'
 import { joinWords, withVerb } from '@lvs/plugin/text'
-import { isAftermath } from '#diagnose/aftermath.ts'
-import type { RestingOutlook } from '#diagnose/at-rest.ts'
+import { belongsToEarlierIncident } from '#diagnose/earlier-incident.ts'
+import type { FailoverRisks } from '#diagnose/failover-risks.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import { isDoubt } from '#model/group/harms.ts'
@@ -46,7 +46,7 @@ export function askAboutRedundancy(summary: Summary, notified: Levels): PagerAns
     return lacksTakeover && isAbsent && hasTrait(cause.rule, 'absence')
   }
   const felt = new Set(causes.filter(isFelt))
-  const traces = new Set(causes.filter(each => cluster.isForMail && isAftermath(each, cluster)))
+  const traces = new Set(causes.filter(each => cluster.isForMail && belongsToEarlierIncident(each, cluster)))
   const waiting = new Set(
     causes.filter(each => cluster.isForMail && !felt.has(each) && mayWait(each, cluster, notified)),
   )
@@ -201,6 +201,6 @@ function listWeaknesses({ outlook, cluster }: Summary, notified: Levels): [Cause
 }
 
 /** A new weakness waits while somebody works on a director. */
-function isDue(key: string, outlook: RestingOutlook | undefined, notified: Levels): boolean {
+function isDue(key: string, outlook: FailoverRisks | undefined, notified: Levels): boolean {
   return !outlook?.isChanging || notified.has(ofWeakness + key)
 }

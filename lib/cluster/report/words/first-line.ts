@@ -11,10 +11,10 @@ import {
 } from '@lvs/plugin/text'
 
 /** The characters that remain after the longest beginning of a line. */
-export const usualRoom: number = maxFirstLineLength - 'LVS CLUSTER CRITICAL - '.length
+export const usualFreeLength: number = maxFirstLineLength - 'LVS CLUSTER CRITICAL - '.length
 
 /** With less room, a part of a cause would only confuse. */
-const leastRoom: number = 35
+const minFreeLength: number = 35
 
 /**
  * @param who the sentence about clients, then a shorter one. Empty if nothing is known about them
@@ -25,7 +25,7 @@ export function writeFirstLine(
   who: readonly string[],
   cause: NonEmpty<string>,
   ends: readonly string[] = [],
-  room = usualRoom,
+  room = usualFreeLength,
 ): Folded {
   const [whole, ...shorter] = cause
   const { length } = splitSentences(whole)[0] ?? ''
@@ -34,7 +34,7 @@ export function writeFirstLine(
   const start: string | undefined =
     who.find(each => each.length + 2 + length + end.length <= room) ?? who.at(-1)
   const left: number = room - end.length - (start === undefined ? 0 : start.length + 2)
-  if (start !== undefined && left < Math.min(leastRoom, length)) {
+  if (start !== undefined && left < Math.min(minFreeLength, length)) {
     const { line, rest } = fold([start], room - end.length)
     return { line: line + end, rest: [...rest, ...splitSentences(whole)].map(beginSentence) }
   }

@@ -3,7 +3,7 @@
 import { type Action, elsewhere, inspect } from '@lvs/checks/core'
 import type { Gap } from '@lvs/plugin'
 import { count, formatHint } from '@lvs/plugin/text'
-import type { RestingOutlook } from '#diagnose/at-rest.ts'
+import type { FailoverRisks } from '#diagnose/failover-risks.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Weakness } from '#predict/outlook/outlook.ts'
 import { writeCommandLine } from '#site/options/command-line.ts'
@@ -13,7 +13,7 @@ import { describeGap } from './gaps.ts'
 const maxShown = 3
 
 export function describeOutlook(
-  outlook: RestingOutlook | undefined,
+  outlook: FailoverRisks | undefined,
   { naming, faults, gaps, directors }: Cluster,
 ): Line[] {
   if (outlook === undefined) return []

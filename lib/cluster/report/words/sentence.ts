@@ -18,7 +18,7 @@ function describeBriefly(fault: Fault, stay: Stay | undefined): string | undefin
   if (cause.rule === 'vip-bound-without-keepalived')
     return `keepalived on ${hosts} has ended and left its VIPs behind`
   if (cause.rule === 'keepalived-not-running')
-    return `keepalived on ${hosts} ${describeEnd(alike)}${describeStopper(cause)}`
+    return `keepalived on ${hosts} ${describeEnd(alike)}${describeStoppingScript(cause)}`
   const { program, holder } = cause.values
   if (cause.shows !== 'tracker' || cause.trackers === undefined) return undefined
   if (program !== undefined && alike.every(({ values }) => values.program === program)) {
@@ -65,7 +65,7 @@ function describeTersely({ cause, alike }: Fault): string | undefined {
   return undefined
 }
 
-function describeStopper({ values: { stopper, ending } }: Problem): string {
+function describeStoppingScript({ values: { stopper, ending } }: Problem): string {
   if (stopper === undefined) return ''
   const script: string = `its tracked script ${stopper}`.trim()
   return ending === 'stopped' ? `, perhaps by ${script}` : `, and ${script} may have stopped it`

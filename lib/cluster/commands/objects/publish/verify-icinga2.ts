@@ -52,7 +52,7 @@ export async function verifyIcinga2(candidate: Candidate): Promise<Verification>
   if (!isBelow(folder, from)) return unverified(`${folder} is not in the configuration folder of ${main}`)
 
   const defines = constants.flatMap(constant => ['-D', constant])
-  const scratch = await makeRoom(candidate, program, realMain, defines)
+  const scratch = await makeScratchDirectory(candidate, program, realMain, defines)
   const [to, cache] = [join(scratch, 'config'), join(scratch, 'cache')]
   const swap = swapOf(survey)
   linkConfig(from, to, swap)
@@ -102,7 +102,7 @@ function findMain(main: string): string {
 }
 
 /** Makes the scratch folder, and in it the folder `cache`, where only the user of Icinga can write. */
-async function makeRoom(
+async function makeScratchDirectory(
   { folder, deadline }: Candidate,
   program: string,
   main: string,

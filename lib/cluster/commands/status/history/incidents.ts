@@ -2,7 +2,7 @@
 
 import { aboutAll } from '@lvs/checks/core'
 import { type State, severity } from '@lvs/plugin'
-import { isAftermath } from '#diagnose/aftermath.ts'
+import { belongsToEarlierIncident } from '#diagnose/earlier-incident.ts'
 import { makeCluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import { listAllChanges } from '#model/group/suspects/past.ts'
@@ -126,7 +126,7 @@ async function listOccurrences(history: History, period: Period): Promise<Occurr
       }),
     ),
     ...[...causes, ...planned]
-      .filter(each => !isAftermath(each, cluster))
+      .filter(each => !belongsToEarlierIncident(each, cluster))
       .map(each => toOccurrence(each, explain(each).sentence)),
   ]
 }

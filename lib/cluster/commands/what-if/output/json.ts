@@ -3,7 +3,7 @@ import type { VipCourse } from '@lvs/checks/simulation'
 import { exitCodes, type State } from '@lvs/plugin'
 import { renderFacts } from '@lvs/plugin/runner'
 import { findGap, hasMoved, listRivals, nameHolders } from '#predict/moves.ts'
-import { listPrecedents, listUnseen, type Prediction, stateOf } from '#predict/prediction.ts'
+import { listPastFailovers, listUnseen, type Prediction, stateOf } from '#predict/prediction.ts'
 import type { Refusal } from '#site/options/refusal.ts'
 import type { Predicted } from '#what-if.ts'
 import { describeLimit, findVerdict, type Style, verdicts } from './verdict.ts'
@@ -73,7 +73,7 @@ function describePrediction(prediction: Prediction, isBrief: boolean): object {
       }),
     ),
     brokenConnections: broken,
-    notes: [...notes, ...listPrecedents([prediction])],
+    notes: [...notes, ...listPastFailovers([prediction])],
     changes,
     steps,
   }

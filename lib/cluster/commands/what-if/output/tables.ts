@@ -9,7 +9,7 @@ import { clean, count, joinWords, listSome } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import { nameService } from '#model/names.ts'
 import { findGap, hasMoved, listNames, nameHolders } from '#predict/moves.ts'
-import { findMax, listPrecedents, type Prediction, stateOf } from '#predict/prediction.ts'
+import { findMax, listPastFailovers, type Prediction, stateOf } from '#predict/prediction.ts'
 import { formatSeconds } from '#predict/words.ts'
 import type { ServiceCourse } from '#simulation/ipvs/course.ts'
 import { type Style, verdicts } from './verdict.ts'
@@ -119,7 +119,7 @@ export function renderServices(prediction: Prediction, { realServers }: Cluster,
   const describe = ({ outcome, before, after }: ServiceCourse) => {
     const names = listSome(unique(after.map(each => hosts.get(each) ?? each)), limit)
     if (outcome === 'unknown') return 'unknown'
-    if (outcome === 'missing' && listPrecedents([prediction]).length > 0) return 'as in the last failover'
+    if (outcome === 'missing' && listPastFailovers([prediction]).length > 0) return 'as in the last failover'
     if (outcome === 'sorry server') return 'only the sorry server'
     return after.length === 0
       ? 'none'

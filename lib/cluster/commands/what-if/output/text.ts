@@ -6,7 +6,7 @@ import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import {
   isAllowed,
-  listPrecedents,
+  listPastFailovers,
   listUnseen,
   type Prediction,
   type Step,
@@ -57,7 +57,7 @@ function renderAll(
     style,
   )
   return [
-    isSafe ? [headline, ...renderPrecedents(predictions)] : [],
+    isSafe ? [headline, ...renderPastFailovers(predictions)] : [],
     ...renderConcerns(predictions, style),
     renderFailures(predictions, style),
   ]
@@ -70,7 +70,7 @@ function renderOne(prediction: Prediction, cluster: Cluster, style: Style): (rea
   const connections = broken === undefined ? [] : [describeBroken(broken)]
   return [
     state === 'OK'
-      ? [label(state, `if ${condition}, ${outcome}`, style), ...renderPrecedents([prediction])]
+      ? [label(state, `if ${condition}, ${outcome}`, style), ...renderPastFailovers([prediction])]
       : [],
     ...renderConcerns([prediction], style),
     renderChanges(prediction, style),
@@ -79,14 +79,14 @@ function renderOne(prediction: Prediction, cluster: Cluster, style: Style): (rea
       : [
           renderVips(prediction, style),
           renderServices(prediction, cluster, style),
-          [...connections, ...notes, ...(state === 'OK' ? [] : listPrecedents([prediction]))].map(clean),
+          [...connections, ...notes, ...(state === 'OK' ? [] : listPastFailovers([prediction]))].map(clean),
         ]),
     renderSteps(prediction.steps ?? []),
   ]
 }
 
-function renderPrecedents(predictions: readonly Prediction[]): string[] {
-  return listPrecedents(predictions).map(each => clean(`because: ${each}`))
+function renderPastFailovers(predictions: readonly Prediction[]): string[] {
+  return listPastFailovers(predictions).map(each => clean(`because: ${each}`))
 }
 
 /** One mistake that shows in several failures is one block. */

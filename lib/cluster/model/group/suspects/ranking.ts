@@ -76,7 +76,7 @@ export function rankSuspects(fault: Fault, context: Context): Ranking | undefine
     ...listDifferences(hosts, path, good, context).filter(each => own.isOpen || isBlamed(each, own)),
   ]
   const rated: Rated[] = all
-    .map((suspect): Rated => ({ suspect, rating: rate(suspect, own) - findHandicap(suspect, path) }))
+    .map((suspect): Rated => ({ suspect, rating: rate(suspect, own) - findPenalty(suspect, path) }))
     .filter(({ rating }) => rating >= minRating)
     .sort((one, other) => other.rating - one.rating)
   return { good, workingHost, isProxyLikelier, own, lacksFix, changes, rated }
@@ -188,7 +188,7 @@ export interface Rated {
   readonly rating: number
 }
 
-const handicaps: Readonly<Record<Suspect['found'], number>> = {
+const penalties: Readonly<Record<Suspect['found'], number>> = {
   changed: 0,
   'not loaded': 1,
   earlier: 1.5,
@@ -196,8 +196,8 @@ const handicaps: Readonly<Record<Suspect['found'], number>> = {
 }
 
 /** The earlier change of a standby only meets clients after its takeover, so it is nearly as good as a new one. */
-function findHandicap({ found, hosts }: Suspect, { successors }: FaultPath): number {
-  return found === 'earlier' && hosts.every(each => successors.includes(each)) ? 0.5 : handicaps[found]
+function findPenalty({ found, hosts }: Suspect, { successors }: FaultPath): number {
+  return found === 'earlier' && hosts.every(each => successors.includes(each)) ? 0.5 : penalties[found]
 }
 
 /** An unknown sysctl on a failing host just reaches this as a mere difference. */

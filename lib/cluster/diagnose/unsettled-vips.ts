@@ -9,13 +9,13 @@ import { listVipAddresses } from '#predict/moves.ts'
 import { hasKeepalived } from '#predict/other-servers.ts'
 
 /** The VIPs whose failover is not predicted: the result would only repeat a fault, or would be over in a moment. */
-export interface Unrest {
+export interface UnsettledVips {
   /** Absent: all of them. */
   readonly vips?: readonly string[] | undefined
   readonly reason: string
 }
 
-export function* listUnrest(cluster: Cluster): Generator<Unrest> {
+export function* listUnsettledVips(cluster: Cluster): Generator<UnsettledVips> {
   const { situation, directors, leaderships, problems } = cluster
   for (const { name, keepalived } of situation.directors) {
     if (keepalived === 'host down') yield { reason: `${name} is down` }
@@ -59,7 +59,7 @@ export function* listUnrest(cluster: Cluster): Generator<Unrest> {
 }
 
 /** A director has come back, and takes its VIPs when its preempt_delay has ended. */
-function listDueTakeovers({ situation: { directors } }: Cluster): Unrest[] {
+function listDueTakeovers({ situation: { directors } }: Cluster): UnsettledVips[] {
   const all = directors.flatMap(({ name: host, model, instances }) =>
     model.instances.flatMap(instance => {
       const { name, candidate } = instance
@@ -82,8 +82,11 @@ function listDueTakeovers({ situation: { directors } }: Cluster): Unrest[] {
 }
 
 /** The VIPs of some unrest, with those that a sync group or a script may move along. */
-export function listMovingVips(unrest: readonly Unrest[], { directors, vips: all }: Cluster): Set<string> {
-  const moving = new Set(unrest.flatMap(({ vips = [] }) => vips))
+export function listMovingVips(
+  unsettled: readonly UnsettledVips[],
+  { directors, vips: all }: Cluster,
+): Set<string> {
+  const moving = new Set(unsettled.flatMap(({ vips = [] }) => vips))
   for (const { model } of directors)
     for (const members of groupAlike(model.instances, each => each.candidate?.group ?? each)) {
       const vips: string[] = listVipAddresses(members)

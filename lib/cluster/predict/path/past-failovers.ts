@@ -5,7 +5,7 @@ import { type Event, keyOf } from '@lvs/checks/simulation'
 import { joinWords } from '@lvs/plugin/text'
 import { formatDay } from '#core/time.ts'
 import type { Cluster } from '#model/cluster.ts'
-import type { Handover, Precedent } from '#model/evidence/evidence.ts'
+import type { Handover, PastFailover } from '#model/evidence/evidence.ts'
 import { nameService } from '#model/names.ts'
 import type { Service } from '#model/parts.ts'
 import type { ReasonId } from '#rules/concerns.ts'
@@ -42,7 +42,7 @@ function nameEvent(event: Event): string | undefined {
 }
 
 /** Returns a yes, or the same hop with the reason why a failover does not count. The past never outranks a no. */
-export function applyPrecedent(
+export function applyPastFailover(
   hop: Hop,
   { cluster, service, vip = '' }: Visit,
   handover: Handover | undefined,
@@ -55,7 +55,7 @@ export function applyPrecedent(
   const services: Service[] = service
     ? [service]
     : [...cluster.gateways].flatMap(([each, vips]) => (vips.includes(vip) ? each : []))
-  const found: Precedent[] = services.flatMap(each => cluster.evidence.ofFailover(each, handover) ?? [])
+  const found: PastFailover[] = services.flatMap(each => cluster.evidence.ofFailover(each, handover) ?? [])
   if (found.some(({ flaw }) => flaw === undefined)) return yes
   const [first] = found
   const because: string = first
@@ -78,7 +78,7 @@ export function listProven(events: readonly Event[], moves: readonly Move[], clu
   if (handovers.size === 0) return []
   const served = cluster.services.flatMap(service => {
     const handover: Handover | undefined = handovers.get(service.vip)
-    const found: Precedent | undefined = handover && cluster.evidence.ofFailover(service, handover)
+    const found: PastFailover | undefined = handover && cluster.evidence.ofFailover(service, handover)
     return handover && found && !found.flaw ? { service, host: handover.to, day: formatDay(found.time) } : []
   })
   return groupAlike(served, ({ host, day }) => `${host} ${day}`).map(same => {

@@ -13,7 +13,7 @@ import { findRule, hasTrait } from '#rules/rule-index.ts'
 import { blame, findBrokenScript } from '../broken.ts'
 import { findSimulated, hasMoved, listNames, type Move } from '../moves.ts'
 import { addHost, joinServices, makeGap, serviceFails, unpredictable } from '../words.ts'
-import type { Proven } from './precedents.ts'
+import type { Proven } from './past-failovers.ts'
 
 /** The packets of clients need these parts of a director. */
 const onThePath: ReadonlySet<Part> = new Set(['arrival', 'forwarding', 'NAT', 'way', 'holder'])
@@ -25,13 +25,13 @@ export function groupArrivals(moves: readonly Move[]): Map<string, ReadonlySet<s
   return new Map(groups.map(own => [own[0].after.join(), new Set(own.flatMap(({ vips }) => vips))]))
 }
 
-export function judgeHandicaps(moves: readonly Move[], cluster: Cluster): Concern[] {
+export function judgeStandbyFaults(moves: readonly Move[], cluster: Cluster): Concern[] {
   if (cluster.problems.length === 0) return []
   const arrivals = groupArrivals(moves)
-  return cluster.problems.flatMap(each => judgeHandicap(each, arrivals.get(each.host), cluster))
+  return cluster.problems.flatMap(each => judgeStandbyFault(each, arrivals.get(each.host), cluster))
 }
 
-function isHandicap(problem: Problem): boolean {
+function isStandbyFault(problem: Problem): boolean {
   const { rule, check, place, state, shows, breaks = [] } = problem
   if (place !== 'director' || state === 'UNKNOWN') return false
   if (rule === 'standby-unready' || rule === 'standby-failed' || lacksPool(problem)) return true
@@ -48,12 +48,12 @@ function isHandicap(problem: Problem): boolean {
   )
 }
 
-function judgeHandicap(
+function judgeStandbyFault(
   problem: Problem,
   arrived: ReadonlySet<string> | undefined,
   cluster: Cluster,
 ): Concern | [] {
-  if (arrived === undefined || !isHandicap(problem)) return []
+  if (arrived === undefined || !isStandbyFault(problem)) return []
   const { host, rule, services, values } = problem
   const concerned = [...(services ?? [])].filter(({ vip }) => vip === undefined || arrived.has(vip))
   const vips = [...(problem.vips ?? arrived)].filter(each => arrived.has(each))

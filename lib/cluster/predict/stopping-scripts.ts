@@ -23,7 +23,7 @@ function findFailedScript(event: Event, { situation }: Cluster): Watch | undefin
 }
 
 /** Returns what a failure means for keepalived. Such a script acts in its first run, so `fall` has no effect. */
-export function applyStopper(event: Event, cluster: Cluster): Event {
+export function applyStoppingScript(event: Event, cluster: Cluster): Event {
   const script: Watch | undefined = findFailedScript(event, cluster)
   const { director } = event
   return script && cluster.findDirector(director)?.stoppers.get(script.name) === 'yes'

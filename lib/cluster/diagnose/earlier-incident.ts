@@ -8,7 +8,7 @@ import { type Problem, problemsOf } from '#model/problem.ts'
 const usualUpsets: number = 2
 
 /** The fault consists of log lines and changes of role that belong to an earlier incident. */
-export function isAftermath(fault: Fault, cluster: Cluster): boolean {
+export function belongsToEarlierIncident(fault: Fault, cluster: Cluster): boolean {
   return problemsOf(fault).every(each => isTrace(each) && hasIncident(each, cluster))
 }
 

@@ -16,10 +16,10 @@ import { adviseUpgrade, makeGap } from '#predict/words.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import { gatewaysOf } from '#simulation/ipvs/gateways.ts'
 import { repeatsFault } from './repeats.ts'
-import { listMovingVips, listUnrest, type Unrest } from './unrest.ts'
+import { listMovingVips, listUnsettledVips, type UnsettledVips } from './unsettled-vips.ts'
 
 /** Only the weaknesses that alarm. */
-export interface RestingOutlook extends Pick<Outlook, 'weaknesses' | 'unseen'> {
+export interface FailoverRisks extends Pick<Outlook, 'weaknesses' | 'unseen'> {
   /** Keys of weaknesses that this run can neither show nor rule out. */
   readonly undecided?: readonly string[] | 'all'
   /** Somebody works on a director, so a new weakness may be over in a moment. */
@@ -30,7 +30,7 @@ const subject = 'the next failover'
 const noTime: Gap = { subject, reason: 'no time was left', actions: [fix('Use a larger -t')] }
 
 /** The weaknesses that do not follow from a fault. undefined if the snapshot has nothing to predict from. */
-export function foreseeAtRest(observed: Cluster): RestingOutlook | undefined {
+export function findFailoverRisks(observed: Cluster): FailoverRisks | undefined {
   const { directors, isLate, problems, accepted } = observed
   if (!hasConfiguration(observed) || observed.isOnlyConfiguration) return undefined
   if (directors.length < 2) return { weaknesses: [], unseen: [] }
@@ -38,11 +38,11 @@ export function foreseeAtRest(observed: Cluster): RestingOutlook | undefined {
   const older = directors.flatMap(each => (isOlder(each, observed) ? each.name : []))
   if (older.length > 0) return { weaknesses: [], unseen: [describeOlder(joinWords(older, 3))] }
 
-  // Such problems would leave each prediction in doubt. listUnrest() limits that to their VIPs.
+  // Such problems would leave each prediction in doubt. listUnsettledVips() limits that to their VIPs.
   const cluster: Cluster = { ...observed, problems: problems.filter(each => !contradictsRoles(each)) }
-  const unrest: Unrest[] = [...listUnrest(observed)]
+  const unsettled: UnsettledVips[] = [...listUnsettledVips(observed)]
   const played: Prediction[] = selectConcerns(
-    predictAsConfigured(cluster, unrest),
+    predictAsConfigured(cluster, unsettled),
     ({ rule }) => !accepted.includes(rule),
   )
   const repeated = new Set(
@@ -53,7 +53,7 @@ export function foreseeAtRest(observed: Cluster): RestingOutlook | undefined {
   const isChanging: boolean = directors.some(each => isWorkedOn(each, observed))
   const mayHide: boolean =
     isChanging ||
-    unrest.length + repeated.size > 0 ||
+    unsettled.length + repeated.size > 0 ||
     problems.some(
       ({ place, state, rule }) =>
         place === 'director' && state === 'UNKNOWN' && !hasTrait(rule, 'of monitoring'),
@@ -66,7 +66,7 @@ export function foreseeAtRest(observed: Cluster): RestingOutlook | undefined {
     weaknesses: weaknesses.filter(
       ({ state, isByDesign }) => !isByDesign && ['WARNING', 'CRITICAL'].includes(state),
     ),
-    unseen: listUnseen(unrest, doubts, cluster),
+    unseen: listUnseen(unsettled, doubts, cluster),
   }
 }
 
@@ -78,9 +78,13 @@ function selectConcerns(
 }
 
 /** Only the first reason. */
-function listUnseen([unrest]: readonly Unrest[], [doubt]: readonly Weakness[], cluster: Cluster): Gap[] {
+function listUnseen(
+  [unsettled]: readonly UnsettledVips[],
+  [doubt]: readonly Weakness[],
+  cluster: Cluster,
+): Gap[] {
   const name: string = cluster.instances.length === 0 ? 'the loss of a director' : subject
-  if (unrest !== undefined) return [makeGap(name, unrest.reason)]
+  if (unsettled !== undefined) return [makeGap(name, unsettled.reason)]
   if (doubt === undefined) return []
   const { text, because = text, actions, values } = doubt
   // A fault already shows why a host is silent, and what helps.
@@ -104,11 +108,11 @@ function isOlder({ name, description, model, isUp }: Director, { problems }: Clu
 }
 
 /** The loss of a server does not depend on the election, so it is played for all VIPs. */
-function predictSettled(cluster: Cluster, unrest: readonly Unrest[]): Prediction[] {
-  if (unrest.length === 0) return predictFailures(cluster)
+function predictSettled(cluster: Cluster, unsettled: readonly UnsettledVips[]): Prediction[] {
+  if (unsettled.length === 0) return predictFailures(cluster)
   const ofServers: Prediction[] = listGeneralDoubts(cluster).length > 0 ? [] : predictServerFailures(cluster)
-  if (unrest.some(({ vips }) => !vips?.length)) return ofServers
-  const moving: ReadonlySet<string> = listMovingVips(unrest, cluster)
+  if (unsettled.some(({ vips }) => !vips?.length)) return ofServers
+  const moving: ReadonlySet<string> = listMovingVips(unsettled, cluster)
   // With NAT, a service also needs the VIP of its gateway.
   const hasMovingGateway = (key: string): boolean =>
     cluster.directors.some(({ model }) =>
@@ -122,7 +126,7 @@ function predictSettled(cluster: Cluster, unrest: readonly Unrest[]): Prediction
 }
 
 /** check_ipvs_drift reports each table that differs from its configuration. It knows when that is only a matter of seconds. */
-function predictAsConfigured(cluster: Cluster, unrest: readonly Unrest[]): Prediction[] {
+function predictAsConfigured(cluster: Cluster, unsettled: readonly UnsettledVips[]): Prediction[] {
   const directors = cluster.situation.directors.map(({ table: _, ...each }) => each)
   const draining = new Set(
     cluster.services.flatMap(({ key, servers }) => (servers.some(({ weight }) => weight === 0) ? key : [])),
@@ -137,7 +141,7 @@ function predictAsConfigured(cluster: Cluster, unrest: readonly Unrest[]): Predi
       (hasTrait(rule, 'of draining') || (backEnds && rule === 'fewer-servers-would-remain')) &&
       services.every(key => draining.has(key))
     )
-  return selectConcerns(predictSettled({ ...cluster, situation: { directors } }, unrest), isLasting)
+  return selectConcerns(predictSettled({ ...cluster, situation: { directors } }, unsettled), isLasting)
 }
 
 /** Only connections show whether their copies arrive. A quiet hour must not end the alarm. */
