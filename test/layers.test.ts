@@ -79,7 +79,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   ],
   cluster: [
     ...['core', 'parsers', 'simulation', 'probe', 'balancers'],
-    ...['rules', 'wire', 'site', 'agent', 'look', 'model', 'predict', 'diagnose', 'tell', 'relay'],
+    ...['rules', 'wire', 'site', 'agent', 'collect', 'model', 'predict', 'diagnose', 'report', 'relay'],
     // The other files at the top run the steps in order.
     '*.ts',
     'checks commands',
@@ -221,9 +221,9 @@ describe('dependencies point one way', () => {
     expect(inOnePackage.filter(({ from, to }) => layerOf(to) > layerOf(from)).map(show)).toEqual([])
   })
 
-  test('only the model reads a look', () => {
+  test('only the model reads a snapshot', () => {
     const readers = sources.filter(file =>
-      /^lib\/cluster\/(?:predict|diagnose|tell|commands\/(?:what-if\/output|status\/(?:page|picture)))\//.test(
+      /^lib\/cluster\/(?:predict|diagnose|report|commands\/(?:what-if\/output|status\/(?:page|picture)))\//.test(
         file,
       ),
     )
@@ -248,11 +248,11 @@ describe('dependencies point one way', () => {
     expect(weighing.filter(file => /\brule [!=]== '|'[a-z]+(?:-[a-z]+)+'/.test(code(file)))).toEqual([])
   })
 
-  test('look/ reports no problem, and nothing above it asks a host', () => {
+  test('collect/ reports no problem, and nothing above it asks a host', () => {
     const judging = imports.filter(
-      ({ from, to }) => /^lib\/cluster\/look\//.test(from) && /rules\/cluster/.test(to),
+      ({ from, to }) => /^lib\/cluster\/collect\//.test(from) && /rules\/cluster/.test(to),
     )
-    const above = sources.filter(file => /^lib\/cluster\/(?:model|predict|diagnose|tell)\//.test(file))
+    const above = sources.filter(file => /^lib\/cluster\/(?:model|predict|diagnose|report)\//.test(file))
     const asking = imports.filter(
       ({ from, to }) => above.includes(from) && to.startsWith('lib/cluster/collect/'),
     )

@@ -6,7 +6,7 @@ import { continueFailovers } from './model/occurrences/failovers.ts'
 import { recordSettings } from './record-settings.ts'
 import type { Snapshot } from './wire/snapshot.ts'
 
-/** Saves the sightings and the settings for the next run. Returns the snapshot with the changes of the settings. */
+/** Saves the occurrences and the settings for the next run. Returns the snapshot with the changes of the settings. */
 export async function savePast(
   snapshot: Snapshot,
   cluster: Cluster,

@@ -90,7 +90,7 @@ function refuseMereFiles(words: readonly string[], { directors }: Cluster): void
 }
 
 /**
- * @param found absent for a saved look, whose hosts get no further question
+ * @param found absent for a saved snapshot, whose hosts get no further question
  * @throws Refusal
  */
 export async function predictFromSnapshot(

@@ -1,4 +1,4 @@
-/** This script judges the shared look of a cluster. */
+/** This script judges the shared snapshot of a cluster. */
 import { check } from '../../lib/cluster/checks/lvs-cluster.ts'
 import { runQuick } from './quick.ts'
 

@@ -80,7 +80,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
   ],
   [
     'the boot',
-    ...pick('cluster/probe/boot/files most', 0, 1),
+    ...pick('cluster/probe/boot/files max', 0, 1),
     'cluster/probe/boot/units maxUnits',
     'cluster/probe/boot/programs maxSteps',
     'cluster/probe/boot/network maxProfiles',
@@ -95,13 +95,13 @@ test.each<[row: string, ...values: (string | number)[]]>([
   [
     'descriptions of directors',
     'cluster/wire/description/pack limits',
-    'checks/parsers/keepalived/configuration most',
+    'checks/parsers/keepalived/configuration max',
   ],
   [
     'saved looks',
-    'cluster/wire/saved-look savedSnapshotLimit',
-    'cluster/wire/saved-look most',
-    'cluster/wire/saved-look maxPairs',
+    'cluster/wire/saved-snapshot savedSnapshotLimit',
+    'cluster/wire/saved-snapshot max',
+    'cluster/wire/saved-snapshot maxPairs',
   ],
   ['the history', 'cluster/wire/history historyLimits', 'cluster/commands/status/history/find maxHistories'],
   ['the site file', 'cluster/site/file/read-cluster siteLimit', 'cluster/site/file/read-site limits'],
@@ -144,7 +144,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
   ['DNS answers', 'checks/parsers/dns/message maxRecords', 'checks/parsers/dns/message maxBytes'],
   ['UDP datagrams', 'checks/probe/net/udp-exchange maxIgnored'],
   ['connections of IPVS', 'checks/probe/host/ipvs sampleSize'],
-  ['lists in a description', ...pick('cluster/wire/description/most-listed maxListed', 0, 1, 2)],
+  ['lists in a description', ...pick('cluster/wire/description/max-listed maxListed', 0, 1, 2)],
   ['the line for the next node', clusterLimits.handover],
   ['peers in keepalived.conf', 'cluster/collect/survey maxDirectors'],
 ])('docs/reference/limits.md states the limits of %s', (title, ...values) => {

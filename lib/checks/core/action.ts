@@ -131,7 +131,7 @@ export const rollOut: Action = {
   isRollout: true,
 }
 
-/** A fix that does not last without `step`. shared/lasting.ts has the usual steps. */
+/** A fix that does not last without `step`. advice/lasting.ts has the usual steps. */
 export function untilReboot(action: Action, step: Action): Action {
   return { ...action, [lasting]: [...(action[lasting] ?? []), { ...step, isLasting: true }] }
 }

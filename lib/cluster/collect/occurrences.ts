@@ -1,4 +1,4 @@
-/** Loads the sightings of earlier runs. After an upgrade, they come from the four files of 0.12.0. */
+/** Loads the occurrences of earlier runs. After an upgrade, they come from the four files of 0.12.0. */
 
 import { checksum } from '@lvs/checks/core'
 import { findOwnId, type StoredFile, type Storing } from '@lvs/checks/probe'

@@ -1,4 +1,4 @@
-/** A node that takes a service over continues the sightings of that service, because its own may be old or missing. */
+/** A node that takes a service over continues the occurrences of that service, because its own may be old or missing. */
 
 import type { ClusterOptions } from '#site/options/options.ts'
 import { hasTakenOver } from '#wire/handover.ts'

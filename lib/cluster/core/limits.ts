@@ -2,7 +2,7 @@
 export const clusterLimits = {
   /** Bytes of the results of an agent, before compression. */
   unpackedAnswer: 2_000_000,
-  /** Of one cluster: the requests to websites, and the sightings of each kind. */
+  /** Of one cluster: the requests to websites, and the occurrences of each kind. */
   visits: 10_000,
   sightings: 1_000,
   /** Characters that a service hands over to another node of Icinga 2. */

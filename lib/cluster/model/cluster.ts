@@ -50,7 +50,7 @@ export interface Cluster
   readonly weighed: readonly Problem[]
   /** From waitForLasting(): the harm that is too new for a mail. */
   readonly brief?: readonly Problem[]
-  /** A service of the monitoring system asks, so the sightings decide about lost servers, and about the traces of incidents. */
+  /** A service of the monitoring system asks, so the occurrences decide about lost servers, and about the traces of incidents. */
   readonly isForMail?: boolean
   /** The state and the perfdata of each check. */
   readonly results: readonly (Measured & Pick<Report, 'host' | 'check' | 'target' | 'protocol'>)[]
@@ -67,7 +67,7 @@ export interface Cluster
   readonly situation: Situation
   /** No host was asked, so the situation is that to which the files lead. */
   readonly isFilesOnly: boolean
-  /** It comes from a saved look, so the same question gets the same answer later. */
+  /** It comes from a saved snapshot, so the same question gets the same answer later. */
   readonly isSaved?: boolean
   /** `lvs1:new.conf`: the files of this host that a prediction lets a director load. */
   readonly ownFiles?: ReadonlySet<string>
@@ -90,7 +90,7 @@ export function keepCluster(from: Snapshot): Cluster {
 }
 
 /**
- * Returns the model of this run, unless the caller has other facts. All services share the sightings and the history, so
+ * Returns the model of this run, unless the caller has other facts. All services share the occurrences and the history, so
  * their model lacks the outdated objects and the ignored certificates of one service, and the failure to save them.
  * @param states from --state
  */

@@ -40,7 +40,7 @@ export const clusterFiles = {
   /** The history and the pager keep a limited number of files. */
   history: { name: 'history.*', schema: 'text', readers: 'owner', maxBytes: 8 * MB },
   pager: { name: 'pager.*', schema: 'text', readers: 'owner' },
-  /** Two runs may end in the wrong order. Most kinds of sightings expire sooner. */
+  /** Two runs may end in the wrong order. Most kinds of occurrences expire sooner. */
   sightings: {
     name: 'sightings-*',
     schema: 'wire',
@@ -50,7 +50,7 @@ export const clusterFiles = {
     maxBytes: 8 * MB,
   },
 
-  // Only 0.12.0 saves these files. A run without sightings loads them.
+  // Only 0.12.0 saves these files. A run without occurrences loads them.
   spells: { name: 'spells-*', schema: 'wire', readers: 'monitoring' },
   onsets: { name: 'last-look-*', schema: 'wire', readers: 'monitoring' },
   outages: { name: 'outages-*', schema: 'wire', readers: 'monitoring' },

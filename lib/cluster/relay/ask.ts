@@ -11,7 +11,7 @@ import { Refusal } from '#site/options/refusal.ts'
 import type { RelayFacts } from './judge.ts'
 import type { RelayOptions } from './options.ts'
 
-/** Runs one check on another host. A service that finds its result in the shared look does not load this file. */
+/** Runs one check on another host. A service that finds its result in the shared snapshot does not load this file. */
 export async function askRelay(
   [check, ...words]: readonly string[],
   read: AnswerReader<RelayFacts>,

@@ -12,7 +12,7 @@ const states: readonly State[] = ['OK', 'WARNING', 'CRITICAL', 'UNKNOWN']
 /** No check prints more. */
 const outputLimit = 65_000
 
-/** The result of one check on another host: from the shared look, or else by ssh or NRPE. */
+/** The result of one check on another host: from the shared snapshot, or else by ssh or NRPE. */
 export async function gatherRelay(
   checks: Loaders,
   options: RelayOptions,

@@ -35,7 +35,7 @@ interface HandoverOptions {
   readonly handover?: Handover | null | undefined
 }
 
-/** Whether these sightings continue the last result of the service. That is always so on a single node. */
+/** Whether these occurrences continue the last result of the service. That is always so on a single node. */
 export function hasTakenOver(
   occurrences: Occurrences | undefined,
   { about, handover }: HandoverOptions,

@@ -1,5 +1,5 @@
 /**
- * The history in the store. Each file is a saved look, and its name is its only index. So a run never rewrites what
+ * The history in the store. Each file is a saved snapshot, and its name is its only index. So a run never rewrites what
  * another one may be writing.
  */
 

@@ -1,4 +1,4 @@
-/** How long a sighting counts. The quick scripts need that, so this file loads no schema. */
+/** How long an occurrence counts. The quick scripts need that, so this file loads no schema. */
 
 import { maxPastSeconds } from '@lvs/checks/balancers'
 import { clusterFiles } from '#probe/stored-files.ts'

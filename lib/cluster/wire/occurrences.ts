@@ -61,10 +61,10 @@ export const occurrenceSchema = z.object({
   needsRequests: flag,
   alarm: lenient(alarmSchema),
 })
-/** A Sighting stands for runs in a row that have seen the same thing. */
+/** An Occurrence stands for runs in a row that have seen the same thing. */
 export type Occurrence = TypeOf<typeof occurrenceSchema>
 
-/** Seen is the part of a sighting that one run knows. */
+/** Seen is the part of an occurrence that one run knows. */
 export type Seen = Omit<Occurrence, 'before' | 'first' | 'last' | 'after'>
 
 /** For each question, when this store has last taken it over from another node. */

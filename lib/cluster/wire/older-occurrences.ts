@@ -19,7 +19,7 @@ const maxOutageAgeMs: number = 600_000
 
 /**
  * Adds `spells`, `outages` and `past.onsets` to a snapshot, because 0.12.0 has released them in the JSON of `status`.
- * @param current the sightings that include the run of this snapshot
+ * @param current the occurrences that include the run of this snapshot
  */
 export function addOlderKeys(snapshot: Snapshot, current: readonly Occurrence[]): Snapshot {
   const { sightings, past, ended, hasNoStore } = snapshot

@@ -1,4 +1,4 @@
-/** Versions before 0.12.0 have quoted other programs. Their answers and saved looks lose that text when they are read. */
+/** Versions before 0.12.0 have quoted other programs. Their answers and saved snapshots lose that text when they are read. */
 import { admit, admitOfKeepalived, admitStatus, nameError } from '@lvs/checks/parsers'
 
 /** The words of these versions before a quotation, and the quotation. Released sentences do not change. */

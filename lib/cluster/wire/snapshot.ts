@@ -129,11 +129,11 @@ export const snapshotSchema = z.object({
   trafficSettings: z.array(trafficSettingSchema).optional(),
   /** What earlier runs have seen. The model adds this run. */
   sightings: occurrencesSchema.optional(),
-  /** The sightings could not be loaded or saved, so no mail may wait for a later run. */
+  /** The occurrences could not be loaded or saved, so no mail may wait for a later run. */
   hasNoStore: flag,
   /** Runs with the same observer have the same rights on the hosts. It begins with `service` or `person`. */
   observer: name.optional(),
-  /** 0.12.0 has these two instead of sightings. The JSON of `status` derives them from the sightings. */
+  /** 0.12.0 has these two instead of occurrences. The JSON of `status` derives them from the occurrences. */
   spells: z.array(occurrenceSchema).max(1_000).optional(),
   outages: z.array(z.object({ service: name, pool: name.optional(), isOfPage: flag, seconds })).optional(),
   /** The changes of settings that earlier looks have seen. */

@@ -129,7 +129,7 @@ function selectRestless(all: readonly ServerTraffic[]): ServerTraffic[] {
   return all.filter(({ service }) => services.has(service))
 }
 
-/** Four stretches still show a repair, the last minute, and how long a fault has lasted. */
+/** Four buckets still show a repair, the last minute, and how long a fault has lasted. */
 function shortenCourse(traffic: Traffic): Traffic {
   const groups = Map.groupBy(traffic.stretches, ({ age }) => [3, 55, 150].findIndex(end => age < end))
   const past = traffic.past?.some(hasHarm) ? shortenPast(traffic.past, 6) : undefined

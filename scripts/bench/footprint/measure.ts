@@ -63,7 +63,7 @@ export async function measureFootprint({ variants, minutes, release }: Footprint
   }
 }
 
-/** At first, most services find no shared look, and ask for themselves. The window reports it if that does not end. */
+/** At first, most services find no shared snapshot, and ask for themselves. The window reports it if that does not end. */
 async function untilSteady(monitor: BootedHost): Promise<void> {
   for (let tries = 0; tries < 20; tries++) {
     await sleep(20_000)

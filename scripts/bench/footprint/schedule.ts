@@ -5,7 +5,7 @@ export const pause = { clusters: 2.5, afterLook: 5 } as const
 
 /**
  * The second in which each check begins. They are spread evenly, as Nagios does it. But each cluster begins with Clients,
- * so its other services find a shared look. After one minute, each check then runs as often as in a steady state.
+ * so its other services find a shared snapshot. After one minute, each check then runs as often as in a steady state.
  */
 export function planFirstRuns<Check extends Pick<Checked, 'host' | 'service' | 'all'>>(
   checks: readonly Check[],

@@ -107,7 +107,7 @@ export function agrees(
   const present: TimeBucket[] = stretches.filter(
     ({ age }, at) => at === 0 || age < Math.min(presentSeconds, reach),
   )
-  // The log may begin within the oldest stretch, before or after its requests.
+  // The log may begin within the oldest bucket, before or after its requests.
   const whole: TimeBucket[] = present.filter(({ age, seconds }, at) => at === 0 || age + seconds <= reach)
   return [whole, present].some(each => agreesWith(sumBuckets(each), pool, log, request, now))
 }

@@ -117,7 +117,7 @@ function needsMore(
     const kept = subjects.get(key)
     const recent = kept?.stretches.filter(({ age }) => age + (last.time - time) / 1000 < presentSeconds) ?? []
     const sum: TimeBucket = sumBuckets([...listBuckets(key, taken), ...recent])
-    // A short stretch has few failures, even during a fault.
+    // A short bucket has few failures, even during a fault.
     const min: number = sum.seconds < 2 ? 1 : minFailures - 2
     return sum.failed >= min && shareOf(sum) >= Math.max(leastShare, 2 * (kept?.usual?.share ?? assumedShare))
   })
@@ -151,7 +151,7 @@ function subtract(after: Counts, before: Counts, time: Pick<TimeBucket, 'age' | 
   const [most] = rises.toSorted((one, other) => other.by - one.by)
   return {
     ...time,
-    // A request may fail in a later stretch than that of its beginning.
+    // A request may fail in a later bucket than that of its beginning.
     requests: Math.max(requests, failed),
     failed,
     failure: most && failed > 0 ? { kind: most.kind } : undefined,

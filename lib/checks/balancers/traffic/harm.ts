@@ -69,13 +69,13 @@ export function findHarm(traffic: Traffic, expectation: Expectation): Harm | und
   if (shown === undefined) return undefined
   const proof: Window = ranked[0] ?? shown
   if (hasEnded(all, proof, limit)) return undefined
-  // The past of a busy log may end before the last run, but its stretches do not.
+  // The past of a busy log may end before the last run, but its buckets do not.
   const buckets = traffic.stretches.map(each =>
     slow ? { ...each, failed: isOfMedian ? 0 : (each.late ?? 0) } : each,
   )
   // A repair that has not helped must not shorten the duration, so `since` does not count here.
   const courses: number[] = [whole, buckets].map(each => measureCourse(each, shown).lasted)
-  // Below a second, an agent joins the stretches. Only the user sets such a limit.
+  // Below a second, an agent joins the buckets. Only the user sets such a limit.
   const lasted: number = Math.max(...courses, Number(slow?.minMs) < slowMs ? Math.round(proof.seconds) : 0)
   const harmed: Window[] = all.slice(0, windows.indexOf(shown) + 1).filter(({ failed }) => failed > 0)
   // One fault may follow another.

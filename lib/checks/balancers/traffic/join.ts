@@ -14,7 +14,7 @@ import {
   type Visitors,
 } from './traffic.ts'
 
-/** The sum for a pool whose servers have their own logs. It assumes that the requests of a stretch are spread evenly, so its numbers have fractions. */
+/** The sum for a pool whose servers have their own logs. It assumes that the requests of a bucket are spread evenly, so its numbers have fractions. */
 export function joinTraffic(source: TrafficSource, all: readonly Traffic[]): Traffic {
   const buckets = borders.slice(1).flatMap((begin, at): TimeBucket | [] => {
     const parts = all

@@ -13,7 +13,7 @@ import {
   type TimeBucket,
 } from './traffic.ts'
 
-/** A past without recent harm has so many stretches. */
+/** A past without recent harm has so many buckets. */
 export const calmBuckets: number = 3
 /** So many prove each share that a limit can have. */
 const enoughRequests: number = 5_000
@@ -57,7 +57,7 @@ export function shortenPast(past: readonly PastBucket[], maxCount: number): Past
   return all.map(own => (own.length === 1 ? (own[0] as PastBucket) : sumPast(own)))
 }
 
-/** Adds the stretches of a source without addresses. @param pause seconds since the last run */
+/** Adds the buckets of a source without addresses. @param pause seconds since the last run */
 export function continuePast(
   fresh: readonly TimeBucket[],
   earlier: readonly TimeBucket[] | undefined,
@@ -78,7 +78,7 @@ export function continuePast(
   return shortenPast(all, all.some(hasHarm) ? maxBuckets : calmBuckets)
 }
 
-/** Whether a limit could open an alarm for it. Otherwise a few stretches are enough, to end one. */
+/** Whether a limit could open an alarm for it. Otherwise a few buckets are enough, to end one. */
 export function mayAlarm(past: readonly PastBucket[] = []): boolean {
   const { failed, late = 0 } = sumBuckets(past)
   const hasEnough: boolean = failed + late >= minFailures || past.some(({ ms = 0 }) => ms >= slowMs)

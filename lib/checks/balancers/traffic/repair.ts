@@ -58,7 +58,7 @@ export function isRepaired(
   // A fault has few pauses of hours, so it has few chances to pass for a repair.
   const needed: number = lastSeen > 2 * maxHarmAge ? evidence.ofEnd : evidence.ofOpenAlarm
   const weigh = (window: Window): number => {
-    // A calm past has long stretches, which may begin before the harm.
+    // A calm past has long buckets, which may begin before the harm.
     const newPart: number = Math.min(1, (lastSeen - window.age) / Math.max(1, window.seconds))
     if (newPart < 1 && window.failed >= Math.min(minFailures, proof.failed / 2)) return 0
     return newPart * weighRepair(window, proof, rateFault(proof), countUntouched(window, proof))

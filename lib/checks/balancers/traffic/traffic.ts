@@ -51,7 +51,7 @@ export interface TimeBucket {
 
 export type Sample = Pick<TimeBucket, 'requests' | 'failed'>
 
-/** Visitors counts the addresses in a stretch and in all newer ones, for one kind of harm. */
+/** Visitors counts the addresses in a bucket and in all newer ones, for one kind of harm. */
 export interface Visitors {
   readonly count: number
   readonly hurt: number
@@ -67,7 +67,7 @@ export interface Visitors {
   readonly brokenPages?: Sample | undefined
 }
 
-/** Only a log gives a PastBucket more than a Stretch has. Its times then omit the pages that are slow by design. */
+/** Only a log gives a PastBucket more than a TimeBucket has. Its times then omit the pages that are slow by design. */
 export interface PastBucket extends TimeBucket {
   /** The requests with a time. */
   readonly timed?: number | undefined
@@ -91,23 +91,23 @@ export interface Traffic {
   /** The last requests, the newest first. With thin traffic, they reach back for days. Agents up to 0.12.0 send none. */
   readonly past?: readonly PastBucket[] | undefined
   readonly usual?: Usual | undefined
-  /** The failures of one or two visitors among others. The stretches do not contain them. */
+  /** The failures of one or two visitors among others. The buckets do not contain them. */
   readonly lone?: number | undefined
   /** The most frequent 4xx that has not counted as a failure, if it is frequent. `isWide`: many clients get it. */
   readonly rejected?:
     | { readonly code: number; readonly share: number; readonly isWide?: true | undefined }
     | undefined
-  /** This share of the requests is for pages that used to be quick. Up to 0.12.0, the stretches then have the times of these alone. */
+  /** This share of the requests is for pages that used to be quick. Up to 0.12.0, the buckets then have the times of these alone. */
   readonly slowShare?: number | undefined
   /** The numbers are an estimate: the source has only shown one of so many. */
   readonly oneIn?: number | undefined
 }
 
-/** A stretch belongs to the present if it has ended within so many seconds. That of the look a minute ago does not. */
+/** A bucket belongs to the present if it has ended within so many seconds. That of the look a minute ago does not. */
 export const presentSeconds: number = 55
 /** Traffic shows what clients get now if its last requests have ended within so many seconds. */
 export const freshSeconds: number = 10
-/** The stretches reach back so many seconds. */
+/** The buckets reach back so many seconds. */
 export const courseSeconds: number = 300
 /** Seconds. An older look says little about the present. */
 export const maxRunIntervalSeconds: number = 660
@@ -131,7 +131,7 @@ export function shareOf({ requests, failed }: Sample): number {
   return requests === 0 ? 0 : failed / requests
 }
 
-/** Of stretches that follow each other, or of several subjects at the same time. */
+/** Of buckets that follow each other, or of several subjects at the same time. */
 export function sumBuckets(all: readonly TimeBucket[]): TimeBucket {
   const age: number = all.reduce((least, each) => Math.min(least, each.age), all[0]?.age ?? 0)
   const begin: number = all.reduce((max, each) => Math.max(max, each.age + each.seconds), age)
@@ -183,14 +183,14 @@ export function sumPresent({ stretches }: Pick<Traffic, 'stretches'>, seconds = 
   return sumBuckets(end < 0 ? stretches : stretches.slice(0, end))
 }
 
-/** The number of the newest stretches that have hardly any of the usual requests. */
+/** The number of the newest buckets that have hardly any of the usual requests. */
 export function countIdle({ stretches }: Pick<Traffic, 'stretches'>): number {
   const { requests, seconds } = sumPresent({ stretches })
   const end: number = stretches.findIndex(each => each.requests > (0.1 * each.seconds * requests) / seconds)
   return (stretches[end]?.age ?? presentSeconds) < presentSeconds ? end : 0
 }
 
-/** The ages at which the stretches of a log end. The newest ones are short, so that a repair shows soon. */
+/** The ages at which the buckets of a log end. The newest ones are short, so that a repair shows soon. */
 export const borders: readonly number[] = [
   ...[0, 2, 4, 6, 8, 10, 15, 20, 25, 30, 35, 40, 45, 50, 60],
   ...[90, 120, 150, 180, 210, 240, 270, courseSeconds],

@@ -38,7 +38,7 @@ export function selectHarm(all: readonly PastBucket[], minMs: number | undefined
   })
 }
 
-/** Only a log counts the slow answers. Other sources have one time for all requests of a stretch. */
+/** Only a log counts the slow answers. Other sources have one time for all requests of a bucket. */
 export function countsWaits(all: readonly PastBucket[], minMs: number): boolean {
   return minMs >= slowMs && all.some(({ waiting }) => waiting)
 }
@@ -56,7 +56,7 @@ function scaleHarm({ count, hurt, equal, main, returned, brokenPages }: Visitors
   }
 }
 
-/** Returns the windows of the first stretch, of the first two, and so on. They only have counts. */
+/** Returns the windows of the first bucket, of the first two, and so on. They only have counts. */
 export function listWindows(all: readonly Window[]): Window[] {
   const age: number = all[0]?.age ?? 0
   let requests: number = 0

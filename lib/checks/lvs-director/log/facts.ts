@@ -33,7 +33,7 @@ export interface LogFacts {
   readonly troubles: readonly LogError[]
   /** Within --since. */
   readonly repeated?: readonly RepeatedLine[]
-  /** Troubles that have not ended since keepalived was started, however old they are. */
+  /** Log errors that have not ended since keepalived was started, however old they are. */
   readonly lasting?: readonly LogError[]
   readonly instances: readonly InstanceLog[]
   readonly tracking?: TrackingLog

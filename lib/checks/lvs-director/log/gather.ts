@@ -29,7 +29,7 @@ const keptCauses = 4
 const keptServers = 1_000
 
 /**
- * Reads the log since the start of keepalived, to find the last role of each instance and the troubles that last. Other
+ * Reads the log since the start of keepalived, to find the last role of each instance and the log errors that last. Other
  * errors and changes of role only count within --since.
  * @param present the time, and the adverts and interfaces of the instances
  * @param started start of keepalived, in milliseconds since the epoch

@@ -6,7 +6,7 @@ function linkAll(links: Links, ...ids: readonly string[]): Record<string, Links>
   return Object.fromEntries(ids.map(id => [id, links]))
 }
 
-/** By the id of the trouble. Errors of any kind, such as `other-error`, lie on the whole director. */
+/** By the id of the log error. Errors of any kind, such as `other-error`, lie on the whole director. */
 const logErrorLinks: Readonly<Record<string, Links>> = {
   ...linkAll(
     { shows: 'adverts' },

@@ -53,7 +53,7 @@ export function failedScriptsOf(
   return lasting.filter(({ id, subject }) => id === 'script-failed' && scripts.includes(subject ?? ''))
 }
 
-/** The trouble of an instance that accepts adverts with other VIPs than its own. */
+/** The log error of an instance that accepts adverts with other VIPs than its own. */
 export function findOtherVips({ name }: ExpectedInstance, { lasting = [] }: LogFacts): LogError | undefined {
   return lasting.find(({ id, subject }) => id === 'other-vips' && subject === name)
 }

@@ -8,7 +8,7 @@ import { list, type TypeOf } from '../schema.ts'
 import { plainProgram, switches } from './candidate.ts'
 import { toBits } from './values/address.ts'
 
-/** What every reader may rely on: a description, a saved look and the parser's Model all have it. */
+/** What every reader may rely on: a description, a saved snapshot and the parser's Model all have it. */
 export type DescribedModel = TypeOf<typeof configurationSchema>
 export type DescribedInstance = TypeOf<typeof instance>
 export type DescribedHmac = TypeOf<typeof hmac>

@@ -17,11 +17,11 @@ export interface Configured {
 
 export type LogAction = Action | ((configured: Configured) => Action)
 
-/** How to recognize a trouble in the log, and how to report it. */
+/** How to recognize a log error in the log, and how to report it. */
 export interface LogErrorKind {
   readonly id: string
   readonly state: LogError['state']
-  /** Its lines may name a line of keepalived.conf. Then the rules for that file decide whether it is a trouble. */
+  /** Its lines may name a line of keepalived.conf. Then the rules for that file decide whether it is a log error. */
   readonly isComplaint?: true
   /** Default: keepalived. */
   readonly source?: LogLine['source']
@@ -34,9 +34,9 @@ export interface LogErrorKind {
   readonly patterns: readonly RegExp[]
   readonly text: Describe<Phrase>
   readonly hint?: readonly LogAction[] | Describe<readonly LogAction[]>
-  /** The instance, interface or script concerned: each subject is its own trouble. Default: the first group. */
+  /** The instance, interface or script concerned: each subject is its own log error. Default: the first group. */
   readonly subject?: Describe
-  /** What its subject names. Without this, the trouble concerns the whole director. */
+  /** What its subject names. Without this, the log error concerns the whole director. */
   readonly about?: (subject: string) => About
   /** Lines with the same identity count once and complete each other, for example two lines about the end of a process. */
   readonly identity?: Describe
@@ -47,15 +47,15 @@ export interface LogErrorKind {
    * something at that time, it is the cause.
    */
   readonly confirmedBy?: RegExp
-  /** From this number of lines on, the trouble is critical. */
+  /** From this number of lines on, the log error is critical. */
   readonly criticalFrom?: number
   /**
-   * After such a line of the same source or of keepalived, the trouble is over. If the pattern has a group, only for that
+   * After such a line of the same source or of keepalived, the log error is over. If the pattern has a group, only for that
    * subject. If it has a group `sender`, only for adverts of that sender.
    */
   readonly endedBy?: RegExp
   /**
-   * The trouble is a state: it is reported until it is over, however old its lines are. Without this it is an event, and
+   * The log error is a state: it is reported until it is over, however old its lines are. Without this it is an event, and
    * counts within --since.
    * `until ended`: keepalived logs when it begins, and `endedBy` when it ends.
    * A number: keepalived logs it again within so many seconds while it lasts.
@@ -66,7 +66,7 @@ export interface LogErrorKind {
   /** The first line contains the cause, so the sentence uses it instead of the last line. */
   readonly keepsFirst?: boolean
   /**
-   * Ids of troubles that cause this one, which is then not reported. `same`: if they have the same subject. `*`: always.
+   * Ids of log errors that cause this one, which is then not reported. `same`: if they have the same subject. `*`: always.
    * `at once`: if they happened at the same time.
    */
   readonly explainedBy?: Readonly<Record<string, 'same' | '*' | 'at once'>>

@@ -49,7 +49,7 @@ export const logErrorKinds: readonly LogErrorKind[] = [
   ...kernelErrors,
 ]
 
-/** What the log names of a trouble. */
+/** What the log names of a log error. */
 export function aboutLogError({ id, subject }: Pick<LogError, 'id' | 'subject'>): About {
   return subject === undefined ? {} : (logErrorKinds.find(kind => kind.id === id)?.about?.(subject) ?? {})
 }
@@ -64,7 +64,7 @@ const kindsOf: Readonly<Record<LogLine['source'], readonly LogErrorKind[]>> = {
 /** Many kinds have the same ending, so each is tried once. */
 const endings = [...new Set(logErrorKinds.flatMap(({ endedBy }) => endedBy ?? []))]
 
-/** Frequent lines that are never a trouble. This saves time. */
+/** Frequent lines that are never a log error. This saves time. */
 const harmless =
   /^(?:Starting (?:Keepalived v|\w{1,20} child process)|Running on Linux |Command line: |Configuration file \S{1,4096}$|NOTICE: setting config option max_auto|Startup complete|VRRP_Script\([^()\s]{1,200}\) succeeded|Sending |TCP connection to|MD5 digest success|HTTP status code success|Remote Web server|Activating |Assigned address|Registering |Misc check for|(?:VRRP_Instance)?\([^()\s]{1,200}\) (?:Entering|Sending|setting|removing|sent|Receive advertisement|received lower priority))/
 
@@ -75,7 +75,7 @@ const maxTexts = 1_000
 const lookAhead = 20
 
 /**
- * The troubles in a log, critical ones first. A start, stop, reload or failover is not a trouble.
+ * The log errors in a log, critical ones first. A start, stop, reload or failover is not a log error.
  * @param recent events only count if their lines are among these
  */
 export function findLogErrors(
@@ -121,10 +121,10 @@ function findConfigured({ subject }: Bundle, { interfaces, vips, schedulers = []
   }
 }
 
-/** A trouble that is logged again within so many milliseconds has not ended. */
+/** A log error that is logged again within so many milliseconds has not ended. */
 const sameOutbreak = 60_000
 
-/** When each trouble began, even if it is over now. */
+/** When each log error began, even if it is over now. */
 export function listOutbreaks(lines: readonly LogLine[]): readonly LogError[] {
   const open = new Map<string, Bundle>()
   const found: LogError[] = []
@@ -158,12 +158,12 @@ function cacheMatches(config: JudgedConfig | undefined): (line: LogLine) => LogE
   }
 }
 
-/** Whether the line is harmless, or a trouble that the check reports. */
+/** Whether the line is harmless, or a log error that the check reports. */
 export function isKnownLine(line: LogLine): boolean {
   return harmless.test(line.text) || findKind(line) !== undefined
 }
 
-/** A line of keepalived as it may be stored. It shows the same role, tracker or trouble again. */
+/** A line of keepalived as it may be stored. It shows the same role, tracker or log error again. */
 export function admitLine(line: LogLine): string {
   const match: LogErrorMatch | undefined = findKind(line)
   if (match !== undefined) return match.admitted ?? line.text

@@ -38,7 +38,7 @@ const easedAdverts = 3
 /** Milliseconds that a line may be late. */
 const slack = 2_000
 
-/** Judges for each trouble that is a state whether it still lasts. */
+/** Judges for each log error that is a state whether it still lasts. */
 export function followCourse(lines: readonly LogLine[], present: Present): (bundle: Bundle) => Course {
   let roles: ReadonlyMap<string, VrrpState> | undefined
   const version = findVersion(lines)
@@ -75,7 +75,7 @@ function isFalseAlarm(
   return findReloads(lines).findLast(({ time = 0 }) => time <= since)?.kind === 'reload'
 }
 
-/** keepalived would have logged it again by now if it lasted. A trouble that comes and goes has longer pauses. */
+/** keepalived would have logged it again by now if it lasted. A log error that comes and goes has longer pauses. */
 function isSilent(
   { time, pause, eased }: Bundle,
   lasts: 'adverts' | 'rejected' | number,

@@ -91,7 +91,7 @@ const hints: Readonly<Record<string, (name: string) => Action[]>> = {
   peers: () => [fix('Add the other directors to unicast_peer')],
 }
 
-/** What the line of such a trouble names as the cause. */
+/** What the line of such a log error names as the cause. */
 export function aboutFaultCause({ id, subject, logged: [kind = '', name] = [] }: LogError): About {
   if (id === 'tracking-lost') return aboutTracker(subject ?? '')
   if (name === undefined) return {}

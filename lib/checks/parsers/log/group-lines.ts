@@ -4,7 +4,7 @@ import { ofInstance, sender } from './instance-line.ts'
 
 export type Groups = readonly (string | undefined)[]
 
-/** What a line says about a trouble. */
+/** What a line says about a log error. */
 export interface LogErrorMatch {
   readonly kind: LogErrorKind
   readonly groups: Groups
@@ -27,7 +27,7 @@ export interface Bundle extends LogErrorMatch {
   readonly eased?: true
 }
 
-/** A trouble that is logged while it lasts is a new one if it comes back after a longer time. */
+/** A log error that is logged while it lasts is a new one if it comes back after a longer time. */
 export const maxPauseMs = 900_000
 
 /** After so many different lines, a repeated one may be counted twice. */
@@ -76,7 +76,7 @@ export function isExplained(bundle: Bundle, all: readonly Bundle[]): boolean {
 
 const atOnce = 10_000
 
-/** All its lines are within seconds of the other trouble. */
+/** All its lines are within seconds of the other log error. */
 function isAtOnce(bundle: Bundle, other: Bundle): boolean {
   const times = [bundle.since, bundle.time, other.since, other.time]
   if (times.includes(undefined)) return false
@@ -112,7 +112,7 @@ const received = ofInstance(
   String.raw`(?:Master received advert from|master set to|master changed from \S{1,60} to) ${sender}`,
 )
 
-/** A trouble with the adverts of a host lasts as long as they arrive. */
+/** A log error with the adverts of a host lasts as long as they arrive. */
 export function refresh(bundles: Map<string, Bundle>, { source, text, time }: LogLine): void {
   const found = bundles.size === 0 || source !== 'keepalived' ? null : received.exec(text)
   if (found === null || time === undefined) return

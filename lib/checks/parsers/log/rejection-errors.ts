@@ -50,7 +50,7 @@ export const rejection = { state: 'critical', lasts: 'rejected', endedBy: accept
 
 const authentication: Readonly<Record<string, string>> = { '0': 'none', '1': 'PASS', '2': 'AH' }
 
-/** These troubles name the reason for which keepalived rejects a packet. */
+/** These log errors name the reason for which keepalived rejects a packet. */
 const preciseCauses = [
   'vrid-taken',
   'passwords-differ',

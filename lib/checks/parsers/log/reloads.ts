@@ -9,7 +9,7 @@ const kinds: readonly (readonly [RegExp, Reload['kind']])[] = [
 
 /** keepalived loads its configuration again. */
 export const newConfiguration = /^(?:Reloading \.\.\.$|Starting Keepalived v)/
-/** A trouble that lasts as long as this configuration is loaded. */
+/** A log error that lasts as long as this configuration is loaded. */
 export const untilReload = { lasts: 'until ended', endedBy: newConfiguration } as const
 /** keepalived starts again. */
 export const newProcess = /^Starting Keepalived v/

@@ -9,7 +9,7 @@ const borders: readonly number[] = [0, patience, 6, 10, 15, 20, 25, 30, 35, 40, 
 export const ownConnections: number = 4
 
 /**
- * The stretches of each real server. An idle virtual server has none.
+ * The buckets of each real server. An idle virtual server has none.
  * @param isWhole a sample rarely contains a client twice
  */
 export function countConnections(pools: readonly PoolEntries[], isWhole: boolean): Map<string, TimeBucket[]> {

@@ -20,7 +20,7 @@ const min = { connections: 10, clients: 3, perSecond: 0.5 }
 const shares = { calm: 0.2, cutOff: 0.7 }
 
 /**
- * Returns the stretches of the real servers, only for such virtual servers, and the rates for the next look.
+ * Returns the buckets of the real servers, only for such virtual servers, and the rates for the next look.
  * @param oneIn the list is a sample of one in so many connections
  */
 export function findCutOff(

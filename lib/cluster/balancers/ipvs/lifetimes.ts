@@ -71,7 +71,7 @@ export function isSuspicious({ servers, isPinned }: PoolEntries): boolean {
 }
 
 /**
- * `alike`: enough connections show no difference. Otherwise one stretch for each server, or undefined if it is too early to tell.
+ * `alike`: enough connections show no difference. Otherwise one bucket for each server, or undefined if it is too early to tell.
  * @param glimpses of one virtual server, the oldest first
  * @param isKnown the last look has found a difference
  */

@@ -123,7 +123,7 @@ function splitMembers(members: readonly Member[], find: (member: Member) => Harm
   return { suspects, others, harm, siblings }
 }
 
-/** One stretch of a calm server may cover hours. Its earlier successes do not show that the fault spares it. */
+/** One bucket of a calm server may cover hours. Its earlier successes do not show that the fault spares it. */
 function sumSibling(traffic: Traffic, seconds: number): Window {
   const past = traffic.past?.map(each => {
     const harmed: number = Math.max(each.failed, each.late ?? 0)
@@ -161,7 +161,7 @@ function describeOutliers(
 export function sumRecent(traffic: Traffic, seconds: number): Window {
   const past: readonly PastBucket[] = selectPast(traffic)
   if (past === traffic.stretches) return sumPresent(traffic, seconds)
-  // The stretch of a single line has no length.
+  // The bucket of a single line has no length.
   const own: PastBucket[] = past.filter(each => each.age < seconds + (each.visitors ? 1 : 0))
   return { ...sumBuckets(own), visitors: own.at(-1)?.visitors }
 }

@@ -68,7 +68,7 @@ export async function runStatus(
   }
   const isRepeated = values.every !== undefined || values.output === 'prometheus'
   const recording = isRepeated ? { interval: values.every } : undefined
-  // A saved look may become a page later.
+  // A saved snapshot may become a page later.
   const isForPage = (values.html ?? values.save) !== undefined
   const renderNextPage = startPages(values)
   for (let isFirst = true; ; isFirst = false) {

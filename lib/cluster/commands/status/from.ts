@@ -1,4 +1,4 @@
-/** `--from` and `--at`: a saved look stands for the hosts. */
+/** `--from` and `--at`: a saved snapshot stands for the hosts. */
 
 import { type Probes, readTextFile } from '@lvs/checks/probe'
 import type { Result } from '@lvs/plugin/runner'

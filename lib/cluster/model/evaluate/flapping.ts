@@ -18,7 +18,7 @@ const takeover = 20
 /** Seconds by which the answers of two agents may differ. */
 const slack = 5
 
-/** These troubles in the log are the same fault. */
+/** These log errors in the log are the same fault. */
 const logErrorsOf = new Map([
   ['slow script', 'log-errors:script-slow'],
   ['crash', 'log-errors:unclean-end'],

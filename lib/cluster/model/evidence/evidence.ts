@@ -78,7 +78,7 @@ export interface Handover {
   readonly vips: ReadonlySet<string>
 }
 
-/** A Precedent is a failover that has happened. */
+/** A PastFailover is a failover that has happened. */
 export interface PastFailover {
   readonly time: number
   /** Why it proves nothing: `it is more than 90 days old`. */

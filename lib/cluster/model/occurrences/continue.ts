@@ -1,4 +1,4 @@
-/** Adds one run to the sightings of the earlier ones. */
+/** Adds one run to the occurrences of the earlier ones. */
 
 import { groupAlike, uniqueBy } from '@lvs/checks/core'
 import { shorten } from '@lvs/plugin/text'

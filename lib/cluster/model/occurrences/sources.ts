@@ -24,7 +24,7 @@ export interface Failing {
   readonly isExcused: boolean
 }
 
-/** A service only trusts its own sightings, because a person may have more rights. A person also sees what a service has lost. */
+/** A service only trusts its own occurrences, because a person may have more rights. A person also sees what a service has lost. */
 export function listFailing(facts: Facts): Failing[] {
   const { snapshot, evidence, findings, planned } = facts
   const { sightings, observer, ended } = snapshot
@@ -81,7 +81,7 @@ function assumeStillLost({
   return { host, name: subject, isReadable: false, needsRequests, reason: 'it still shows no request' }
 }
 
-/** Returns the sightings of all sources after this run. Those of other observers stay as they are. */
+/** Returns the occurrences of all sources after this run. Those of other observers stay as they are. */
 export function continueSources(facts: Facts, faults: readonly Fault[]): Occurrence[] {
   const { sightings, observer, ended: now } = facts.snapshot
   const hosts = new Set(namesOf([...facts.directors, ...facts.realServers]))
@@ -121,7 +121,7 @@ export function continueSources(facts: Facts, faults: readonly Fault[]): Occurre
         alarms,
       })
   }
-  // If the list gets too long, the sightings of the services stay.
+  // If the list gets too long, the occurrences of the services stay.
   return [
     ...own.values(),
     ...others.filter(each => isKept(each) || (isService(each.observer) && each.after !== undefined)),

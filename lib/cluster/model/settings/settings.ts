@@ -63,7 +63,7 @@ export class ClusterSettings {
   readonly #unpacker = new Unpacker()
   readonly #sections = new Map<string, readonly Section[]>()
   readonly #journals = new Map<string, Journal | undefined>()
-  /** In a saved look, thousands of hosts may share the same huge texts. */
+  /** In a saved snapshot, thousands of hosts may share the same huge texts. */
   #workLeft: number = 4 * clusterLimits.settingsOfLook
 
   constructor(

@@ -66,7 +66,7 @@ export function keyOf({ rule, about, values = {} }: Concern): string {
   return [rule, values.reason ?? values.cause ?? [], trackers].flat().join(' ')
 }
 
-/** Sightings with the same result are one weakness. A dead standby spoils several failures, each in another way. */
+/** Occurrences with the same result are one weakness. A dead standby spoils several failures, each in another way. */
 function identify({ concern, isPlanned }: Occurrence): string {
   const { state, isByDesign, values: { director, reason, outcome, quorum } = {} } = concern
   const kind = state === 'OK' || isByDesign ? 'advice' : state === 'UNKNOWN' ? 'doubt' : 'problem'

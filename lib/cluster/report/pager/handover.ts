@@ -25,7 +25,7 @@ export function handOver(finding: Finding, cluster: Cluster, { about, handover }
   return addHandover(finding, { term, packed })
 }
 
-/** The two questions run on different nodes. So each only carries its own sightings, and never replaces those of the other. */
+/** The two questions run on different nodes. So each only carries its own occurrences, and never replaces those of the other. */
 function isNeeded({ kind, alarms, after }: Occurrence, about: Question): boolean {
   switch (kind) {
     case 'alarm':

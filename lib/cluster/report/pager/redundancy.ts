@@ -159,7 +159,7 @@ function mayWait(fault: Fault, cluster: Cluster, notified: Levels): boolean {
   )
 }
 
-/** A lag shows that the pause has begun before its first sighting. */
+/** A lag shows that the pause has begun before its first occurrence. */
 function isNewPause(problem: Problem, cluster: Cluster, notified: Levels): boolean {
   return (
     listPausedReplicas(problem).some(name => isInGrace(name, cluster)) &&

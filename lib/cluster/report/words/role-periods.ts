@@ -15,7 +15,7 @@ export interface RolePeriod {
 type Event = ReturnType<typeof listEvents>[number]
 type Change = 'MASTER' | 'leaves' | 'starts'
 
-/** Who has been MASTER since this time? A time without a stretch is unknown. */
+/** Who has been MASTER since this time? A time without a period is unknown. */
 export function listRolePeriods({ directors, ended }: Cluster, start: number): RolePeriod[] {
   const events = listEvents(directors)
   return directors.flatMap(({ name: host, clock, instances, history: log }) => {

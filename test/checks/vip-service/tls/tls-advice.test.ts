@@ -19,7 +19,10 @@ test.each<[string, Behaviour, string[], RegExp]>([
   ['no TLS, with -S', nginx, ['-S'], /remove -S/],
   ['a closed connection on an unusual port', behaviours.closesAtOnce, [], /add --realserver/i],
 ])('%s', async (_, behaviour, argv, expected) => {
-  await using server = await startTcp(behaviour)
+  // A port that ends in 443 counts as a port of TLS.
+  await using first = await startTcp(behaviour)
+  await using second = await startTcp(behaviour)
+  const server = first.port % 1000 === 443 ? second : first
   const { more } = await runVipService([server.endpoint, ...argv])
   const hint = more.find(line => line.startsWith('hint: '))
   expect(hint).toMatch(expected)

@@ -36,7 +36,7 @@ class Tally {
   readonly #context: CountContext
   readonly #votes = new Map<number, Vote>()
   readonly #hurt: Vote[] = []
-  /** The visitors of the last harms, each with the number of its stretches, and the sum of those. */
+  /** The visitors of the last harms, each with the number of its buckets, and the sum of those. */
   readonly #harms = new Map<number, number>()
   #allHarms: number = 0
   readonly #everHurt = new Set<number>()
@@ -160,7 +160,7 @@ function isTimed({ outcome }: Visit): boolean {
   return outcome === 'quick' || outcome === 'slow'
 }
 
-/** The last minutes have shorter stretches than the file has, so that a change shows soon. */
+/** The last minutes have shorter buckets than the file has, so that a change shows soon. */
 function findBorder(time: number, now: number): number | undefined {
   const age: number | undefined = borders.find(each => each > Math.max(0, now - time) / 1000)
   return age && now - 1000 * age + 1

@@ -64,7 +64,7 @@ export async function lintPitfalls(
   )
 }
 
-/** The traps of one script, without their place. */
+/** The pitfalls of one script, without their place. */
 export async function findPitfalls(
   script: Script,
   version: string,

@@ -66,7 +66,7 @@ function skipsOnPurpose(view: DirectorView): boolean {
   return includesNull === true && (virtualServers > 0 || findAwaitedScript(view) !== undefined)
 }
 
-/** One cause, such as lost adverts, troubles all instances in the same way. */
+/** One cause, such as lost adverts, log errors all instances in the same way. */
 function joinInstances(findings: readonly Finding[]): Finding[] {
   const keyOf = ({ rule, variant, about, values = {} }: Finding) => {
     if (rule !== 'log-errors' || about?.instances === undefined) return undefined
@@ -98,7 +98,7 @@ const causedBySecond = ['already-running', 'already-there', 'ipvs-refused', 'ipv
 
 const listErrors = ({ troubles }: LogFacts) => troubles.filter(({ state }) => state !== 'advice')
 
-/** The number of errors. Its thresholds decide whether they matter; each trouble has its own state. */
+/** The number of errors. Its thresholds decide whether they matter; each log error has its own state. */
 export function errorsMetric({ log, options }: DirectorView): Metric[] {
   if (log === undefined) return []
   const value = sumOf(listErrors(log), each => each.count)
@@ -154,7 +154,7 @@ function judgeLogErrors(
   return listErrors(log)
     .filter(logError => !isReported(logError))
     .map(logError => {
-      // --errors-critical applies to all of them. Without it, a trouble may be CRITICAL by itself.
+      // --errors-critical applies to all of them. Without it, a log error may be CRITICAL by itself.
       const deserved =
         options['errors-critical'] === undefined ? worst([stateOf(logError), verdict]) : verdict
       const { count: times, time } = logError

@@ -1,4 +1,4 @@
-/** What the host and its network show about the troubles in the log. */
+/** What the host and its network show about the log errors in the log. */
 
 import type { Deadline } from '@lvs/plugin'
 import { familyOf } from '#core/address.ts'

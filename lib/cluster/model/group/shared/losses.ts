@@ -82,7 +82,7 @@ function isDown(server: Server): boolean {
   return !isPaused(server) && (alive === 'no' || whyUnused === 'missing' || whyUnused === 'weight 0')
 }
 
-/** HAProxy knows the second in which a server fell, but it forgets that in a reload. The sightings only know the run. */
+/** HAProxy knows the second in which a server fell, but it forgets that in a reload. The occurrences only know the run. */
 export function findOnset(
   { cause }: Fault,
   { sightings, began, ended }: Context,
