@@ -41,6 +41,7 @@ const placeholders: Readonly<Record<string, string>> = {
   PORT: '80',
   RIP: '192.0.2.21',
   RULE: 'vip-not-bound',
+  VERSION: '2.2.7',
   VIP: '192.0.2.10',
 }
 
