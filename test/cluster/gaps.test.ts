@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { inspect } from '../../lib/checks/core/action.ts'
 import type { FindingOf } from '../../lib/checks/core/finding.ts'
-import { withGaps } from '../../lib/checks/runtime/gaps.ts'
+import { withGaps } from '../../lib/checks/runtime/supervise.ts'
 import { withoutUntested } from '../../lib/cluster/agent/own-services.ts'
 import { summarize } from '../../lib/cluster/agent/summarize.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'

@@ -1,6 +1,6 @@
 import type { Probes } from '../../lib/checks/probe/probes.ts'
 import { loadOccurrences, type OccurrenceOptions } from '../../lib/cluster/collect/occurrences.ts'
-import { takeOver } from '../../lib/cluster/collect/take-over.ts'
+import { takeOver } from '../../lib/cluster/collect/whole-cluster.ts'
 import { keepCluster } from '../../lib/cluster/model/cluster.ts'
 import { savePast } from '../../lib/cluster/save-past.ts'
 import { clusterOptions } from '../../lib/cluster/site/options/options.ts'

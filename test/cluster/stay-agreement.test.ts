@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { compareFailovers } from '../../lib/checks/keepalived-config/pair/gather/failover.ts'
+import { compareFailovers, compareWeights } from '../../lib/checks/keepalived-config/pair/gather/gather.ts'
 import { playFailures } from '../../lib/checks/keepalived-config/pair/gather/trials.ts'
-import { compareWeights } from '../../lib/checks/keepalived-config/pair/gather/weights.ts'
 import { readConfig } from '../../lib/checks/parsers/keepalived/read.ts'
 import type { PingRequest } from '../../lib/checks/probe/net/ping.ts'
 import { success } from '../../lib/checks/probe/outcome.ts'

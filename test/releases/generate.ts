@@ -1,7 +1,7 @@
 import { world } from '../../lib/checks/runtime/real-probes.ts'
 import type { Format, GeneratedFile } from '../../lib/cluster/commands/objects/files.ts'
+import { watchConfiguration } from '../../lib/cluster/commands/objects/plan-objects.ts'
 import type { Earlier } from '../../lib/cluster/commands/objects/publish/earlier.ts'
-import { watchConfiguration } from '../../lib/cluster/commands/objects/watch-configuration.ts'
 import { renderGrafanaFiles } from '../../lib/cluster/commands/objects/write/grafana.ts'
 import { renderPrometheusFiles } from '../../lib/cluster/commands/objects/write/prometheus.ts'
 import { renderFiles } from '../../lib/cluster/commands/objects/write/render.ts'

@@ -1,15 +1,22 @@
-import { group } from '@lvs/plugin'
+import { group, state } from '@lvs/plugin'
+import { canAlert, describeUnmatched } from '@lvs/plugin/runner'
+import { count } from '@lvs/plugin/text'
 import { fitHints } from '#advice/fit-hints.ts'
+import { formatEndpoint } from '#core/endpoint.ts'
+import { sumOf } from '#core/lists.ts'
 import type { Observed } from '#core/observed.ts'
 import { formatService } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
 import { reportLeftToScript } from '#shared/standby-script.ts'
 import {
   compare,
+  countUp,
   type Drift,
+  isAsConfigured,
   isFailed,
   isHealthy,
   listServers,
+  type ServerPair,
   type ServiceDrift,
 } from './compare/compare.ts'
 import { judgeServers } from './differences/judge/real-servers.ts'
@@ -32,16 +39,14 @@ import { listDriftLabels } from './labels.ts'
 import { judgeLoad, judgeSize } from './load/judge.ts'
 import { measureLoad } from './load/metrics.ts'
 import { listReadings } from './load/readings.ts'
-import { metricsOf } from './metrics.ts'
-import { hostOf } from './names.ts'
-import { listNotes } from './notes.ts'
-import { type DriftOptions, isSelected, isWholeTable } from './options.ts'
+import { countServers, metricsOf } from './metrics.ts'
+import { describeUp, hostOf, nameService, placeOf } from './names.ts'
+import { type DriftOptions, isSelected, isWholeTable, matches, type ServiceFilter } from './options.ts'
 import { findOutages, judgeOutages } from './outages/judge/outages.ts'
 import { judgeRefusals } from './outages/judge/refused-clients.ts'
 import { judgeEmpty, judgeForeign } from './outages/judge/whole-table.ts'
 import { driftRules } from './rules.ts'
 import { judgeShares } from './shares/judge.ts'
-import { summarize } from './summary.ts'
 import { enterNamespace } from './undo.ts'
 import { fitToOrigin } from './without-keepalived.ts'
 
@@ -154,4 +159,103 @@ function judgeTable(
   const rules = Object.keys(driftRules)
   const rankOf = ({ rule }: Finding) => rules.indexOf(rule ?? '')
   return findings.toSorted((a, b) => rankOf(a) - rankOf(b))
+}
+
+/** Notes about the filters that match no virtual server, and the thresholds that no selected one can reach. */
+function listNotes(all: Drift, selected: readonly ServiceDrift[], options: DriftOptions): string[] {
+  // That is UNKNOWN already.
+  if (selected.length === 0) return []
+  const isUnmatched = (filter: ServiceFilter): boolean =>
+    !all.services.some(({ expected }) => matches(expected.service, filter)) &&
+    !all.strays.some(({ service }) => matches(service, filter))
+  const filters = (['virtual-server', 'ignore'] as const).flatMap(name =>
+    describeUnmatched(name, options[name].filter(isUnmatched).map(formatFilter), 'virtual server'),
+  )
+  const max: number = selected.reduce((max, each) => Math.max(max, countServers(each)), 0)
+  const thresholds = (['up-warning', 'up-critical'] as const)
+    .filter(name => options[name] && canAlert(options[name]) && !canAlert(options[name], max))
+    .map(name => `--${name} can never trigger: no virtual server has more than ${count(max, 'real server')}`)
+  return [...filters, ...thresholds]
+}
+
+function formatFilter(filter: ServiceFilter): string {
+  if ('fwmark' in filter) return `fwmark:${filter.fwmark}`
+  return 'network' in filter ? `${filter.network}/${filter.prefix}` : formatEndpoint(filter.host, filter.port)
+}
+
+/**
+ * The result of the check: its problems, and an overview of the table for -v.
+ * @param config undefined if the check has judged the table alone
+ */
+function summarize(
+  services: readonly ServiceDrift[],
+  findings: readonly Finding[],
+  config: string | undefined,
+  table: TableFacts,
+): Finding {
+  const source = describeSource(table)
+  const servers = sumOf(services, countServers)
+  const all = `${count(services.length, 'virtual server')} with ${count(servers, 'real server')}`
+  const overview = services.flatMap(describeService)
+  const details = [source, ...overview]
+  const [only] = findings
+  const good: string =
+    config === undefined
+      ? `each virtual server has a usable real server: ${all}, according to the IPVS table alone`
+      : `the IPVS table matches ${config}: ${all}`
+  if (only === undefined) return state('OK', good, { details })
+  if (findings.length === 1 && only.state !== 'OK') return { ...only, details }
+  const same = `${services.filter(isAsConfigured).length} of ${count(services.length, 'virtual server')}`
+  const rest = state('OK', `${same} ${config === undefined ? 'without a problem' : 'as configured'}`, {
+    details: overview,
+  })
+  const up: string =
+    servers === 0 ? '' : `, ${sumOf(services, countUp)} of ${count(servers, 'real server')} up`
+  const text = `${count(services.length, 'virtual server')} in ${config ?? 'the IPVS table'}${up}`
+  return group(text, services.length === 0 ? findings : [...findings, rest], { details: [source] })
+}
+
+function describeSource({ pid, source, from, services }: TableFacts): string {
+  const isPartial = services.some(({ flags }) => flags === undefined)
+  const lack = isPartial
+    ? '. It shows no tunnel types, thresholds, scheduler flags or persistence engines'
+    : ''
+  const whose =
+    pid === undefined || source !== 'proc' ? '' : ` (network namespace of keepalived, process ${pid})`
+  return `the table was read from ${from}${whose}${lack}`
+}
+
+const descriptions: Readonly<Record<ServerPair['status'], string>> = {
+  up: 'up',
+  drained: 'drained as configured',
+  inhibited: 'inhibited by its health check',
+  weightless: 'drained by hand',
+  missing: 'missing',
+  standby: 'a standby: its health check asks for another role',
+  suspended: 'not checked yet',
+}
+
+/** A line for -v about a real server. */
+function describePair({ expected, found, status }: ServerPair): string {
+  const text = `  ${expected.name} is ${descriptions[status]}`
+  if (found === undefined) return `${text}, configured at ${placeOf(expected.real.mark)}`
+  const { active, inactive = 0, forward, weight } = found
+  const connections = active === undefined ? '' : `, ${active} active and ${inactive} inactive connections`
+  return `${text}, ${forward}, weight ${weight}${connections}`
+}
+
+/** Lines for -v about a virtual server, and about its real servers if one of them has a problem or is a standby. */
+function describeService(drift: ServiceDrift): string[] {
+  const { expected, found, pairs } = drift
+  const { block, service } = expected
+  const timeout = block.persistence?.timeout
+  const facts = [
+    describeUp(drift),
+    found?.scheduler ?? 'missing',
+    ...new Set(pairs.flatMap(pair => pair.found?.forward ?? [])),
+    ...(found?.persistence === undefined || !timeout ? [] : [`persistent for ${timeout} s`]),
+    ...(block.haSuspend ? ['checked only while its VIP is on this host (ha_suspend)'] : []),
+  ]
+  const isFine = pairs.every(({ differences, status }) => differences.length === 0 && status !== 'standby')
+  return [`${nameService(service)}: ${facts.join(', ')}`, ...(isFine ? [] : pairs.map(describePair))]
 }

@@ -1,9 +1,30 @@
 import { type Check, defineMode } from '#runtime/check.ts'
 import { defineCheck } from '#runtime/suite.ts'
+import type { DirectorFacts } from './facts.ts'
 import { judgeDirector } from './judge.ts'
-import { listDirectorLabels } from './labels.ts'
-import { directorIdle, directorOptions, validateDirector } from './options.ts'
+import { type DirectorOptions, directorIdle, directorOptions, validateDirector } from './options.ts'
 import { directorRules, listDirectorRules } from './rules.ts'
+import { countServers } from './words.ts'
+
+/** The perfdata labels of check_lvs_director. */
+function listDirectorLabels(options: DirectorOptions, facts?: DirectorFacts): string[] {
+  if (options.hostname !== undefined) return ['rta', 'pl', 'connect']
+  if (facts?.local === undefined) return []
+  const { expected, ipvs } = facts.local
+  // If keepalived.conf is unreadable, only a table with virtual servers shows that the director uses IPVS.
+  const servers: number = expected.ok ? countServers(expected.value) : ipvs?.ok ? ipvs.value.services : 0
+  const usesIpvs = servers > 0 || options['no-keepalived']
+  if (!expected.ok && !usesIpvs) return []
+  const traffic = usesIpvs ? ['conns', 'inpkts', 'outpkts', 'inbytes', 'outbytes'] : []
+  // With --no-keepalived, there is only a log while a cluster manager runs keepalived on this director.
+  const others = options['no-keepalived'] ? ['conntrack', 'log_errors'] : ['log_errors', 'conntrack']
+  return [
+    'vips',
+    'vips_bound',
+    ...traffic,
+    ...(options['no-log'] ? ['conntrack'] : [...others, 'transitions']),
+  ]
+}
 
 /** check_lvs_director: does this director work, in its expected role? */
 export const check: Check = defineCheck({

@@ -1,14 +1,56 @@
 /** What our checks pass to the plugin library. */
 
-import type { Suite } from '@lvs/plugin/runner'
+import type { Finding, Table } from '@lvs/plugin'
+import { listGiven, type Suite, tableOf, takesValue } from '@lvs/plugin/runner'
+import { blameLookalike, hasTypographicQuotes, quote, say } from '@lvs/plugin/text'
 import { explainCommand } from '#core/program.ts'
 import type { Probes } from '#probe/probes.ts'
 import { version } from '#version.ts'
-import { annotate } from './annotate.ts'
-import type { Check } from './check.ts'
+import type { Call, Check } from './check.ts'
 import { supervise } from './supervise.ts'
 import { synonyms } from './synonyms.ts'
 import { describeTarget } from './target.ts'
+
+/** Adds to a result what its reader should know about the call. */
+function annotate(call: Call, finding: Finding): Finding {
+  const notes = [
+    ...(finding.state === 'UNKNOWN' ? describeFileAsHost(call) : []),
+    ...describePasted(call, finding),
+    ...(finding.notes ?? []),
+  ]
+  return { ...addHostCheckLimit(call, finding), notes }
+}
+
+/** `keepalived.conf` is a valid host name. */
+function describeFileAsHost({ values: { hostname }, mode }: Call): string[] {
+  const word: string = `${hostname}`
+  return Object.hasOwn(mode.options, 'config') && word.endsWith('.conf')
+    ? [`the check has read ${quote(word)} as a host name: use --config for a file`]
+    : []
+}
+
+/** The OK of a host check says what it has left out. A cluster does not get this sentence, because it checks the rest too. */
+function addHostCheckLimit({ mode, values }: Call, finding: Finding): Finding {
+  if (!mode.hostCheckLimit || values.hostname === undefined || finding.state !== 'OK') return finding
+  return { ...finding, text: say`${finding.text}. Host check only: ${mode.hostCheckLimit}` }
+}
+
+/**
+ * Names the lookalikes in values that are valid as they are, such as `-s “ok”`. They may be meant, so they only count if
+ * the result is not OK, or if a pattern that never matches makes it OK.
+ */
+function describePasted(call: Call, { state }: Finding): string[] {
+  const allCount: boolean = state !== 'OK' || call.values['invert-regex'] === true
+  if (!allCount && !('not-string' in call.values)) return []
+  const table: Table = tableOf(call.check, call.mode)
+  return listGiven(call).flatMap(({ name, typed, value = '' }) => {
+    const option = allCount || name === 'not-string' ? table[name] : undefined
+    // The message about a missing file has named it.
+    if (!takesValue(option) || option.kind.placeholder === 'FILE') return []
+    const pasted = blameLookalike(value, () => hasTypographicQuotes(value), option.secret)
+    return pasted === undefined ? [] : `the value of ${typed} ${pasted}, unless you mean it`
+  })
+}
 
 const suite: Suite = {
   explainCommand,

@@ -1,12 +1,12 @@
-import { type Gap, remaining } from '@lvs/plugin'
-import type { Examined as PluginExamined, Run, Supervisor } from '@lvs/plugin/runner'
+import { type Gap, remaining, statementsOf } from '@lvs/plugin'
+import { gapLimit, type Examined as PluginExamined, type Run, type Supervisor } from '@lvs/plugin/runner'
+import { formatPhrase } from '@lvs/plugin/text'
 import type { FindingOf } from '#core/finding.ts'
 import type { ConfigFiles } from '#parsers/keepalived/sources.ts'
 import { waitForClosing } from '#probe/net/closing.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { Check } from './check.ts'
 import { watchComputing } from './cpu-watchdog.ts'
-import { withGaps } from './gaps.ts'
 
 /** The result of one of our checks before it is rendered. */
 export interface Examined extends PluginExamined {
@@ -68,4 +68,20 @@ export function supervise({
       return { ...examined, ...(await addDoorFailure(call, examined.finding, whyNoDoor, probes)) }
     },
   }
+}
+
+/** Adds the gaps that the judge has not reported as problems, one for each subject. */
+export function withGaps(finding: FindingOf, gaps: readonly Gap[]): FindingOf {
+  if (gaps.length === 0) return finding
+  const texts = statementsOf(finding)
+    .filter(({ state }) => state !== 'OK')
+    .map(({ text }) => formatPhrase(text))
+  const unchecked = [...Map.groupBy(gaps, ({ subject }) => subject).values()]
+    .flatMap(same => same.slice(0, 1))
+    .filter(({ reason }) => !texts.some(text => text.includes(reason)))
+    .toSorted((one, other) => (one.subject < other.subject ? -1 : 1))
+    .slice(0, gapLimit)
+  return unchecked.length === 0
+    ? finding
+    : { ...finding, unchecked: [...(finding.unchecked ?? []), ...unchecked].slice(0, gapLimit) }
 }

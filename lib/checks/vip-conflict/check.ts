@@ -1,9 +1,27 @@
+import { familyOf } from '#core/address.ts'
 import { type Check, defineMode } from '#runtime/check.ts'
 import { defineCheck } from '#runtime/suite.ts'
+import { allVipsOf, type ConflictFacts } from './facts.ts'
 import { judgeConflict } from './judge.ts'
-import { listConflictLabels } from './labels.ts'
-import { conflictIdle, conflictOptions, validateConflict } from './options.ts'
+import { type ConflictOptions, conflictIdle, conflictOptions, listVips, validateConflict } from './options.ts'
 import { conflictRules } from './rules.ts'
+
+/** The perfdata labels of check_vip_conflict. */
+function listConflictLabels(options: ConflictOptions, facts?: ConflictFacts): readonly string[] {
+  const vips = listLabelledVips(options, facts)
+  return vips.flatMap(vip => {
+    // ndisc6 does not show the time of an answer.
+    const labels = familyOf(vip) === 4 ? ['holders', 'replies', 'time'] : ['holders', 'replies']
+    return vips.length === 1 ? labels : labels.map(label => `${vip}_${label}`)
+  })
+}
+
+function listLabelledVips(options: ConflictOptions, facts: ConflictFacts | undefined): readonly string[] {
+  if (options.config === undefined && !options['no-keepalived']) return listVips(options, [])
+  const { vips = [], instances = [] } = facts ?? {}
+  // Without VRRP, the check only asks for the VIPs that are on an interface.
+  return instances.length === 0 ? vips.map(({ vip }) => vip) : listVips(options, instances.flatMap(allVipsOf))
+}
 
 /** check_vip_conflict: does exactly one director hold each VIP? */
 export const check: Check = defineCheck({

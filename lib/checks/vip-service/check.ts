@@ -1,14 +1,113 @@
+import { formatEndpoint } from '#core/endpoint.ts'
 import { type Check, defineMode } from '#runtime/check.ts'
 import { defineCheck } from '#runtime/suite.ts'
-import { dnsDeclined, dnsOptions, validateDns } from './dns/options.ts'
-import { httpDeclined, httpOptions, validateHttp } from './http/options.ts'
+import type { DnsFacts } from './dns/facts.ts'
+import { type DnsGiven, dnsDeclined, dnsOptions, nameServerOf, validateDns } from './dns/options.ts'
+import type { Conversation, ServiceFacts } from './facts.ts'
+import { type HttpGiven, httpDeclined, httpOptions, validateHttp } from './http/options.ts'
+import { asksForPage, followsRedirects, portOf, type TlsChoice, usesTls } from './http/request.ts'
 import { httpIdle, serviceIdle, tcpIdle, udpIdle } from './idle.ts'
-import { describeImpliedHttp, describeImpliedTcp } from './implied.ts'
 import { judgeDnsService, judgeHttpService, judgeTcpService, judgeUdpService } from './judge.ts'
-import { listDnsLabels, listHttpLabels, listTcpLabels, listUdpLabels } from './labels.ts'
+import type { ServiceOptions } from './options.ts'
 import { rulesOfModes, serviceRules } from './rules.ts'
-import { tcpOptions, validateTcp } from './tcp/options.ts'
-import { udpDeclined, udpOptions, validateUdp } from './udp/options.ts'
+import { type TcpGiven, tcpOptions, validateTcp, vipOf } from './tcp/options.ts'
+import { type UdpGiven, udpDeclined, udpOptions, validateUdp } from './udp/options.ts'
+
+/** Since 0.10.0, some options imply TLS or the page. Calls for earlier versions may have meant something else. */
+
+export function describeImpliedHttp(options: HttpGiven, argv: readonly string[]): string[] {
+  const notes: string[] = describeImpliedCheck(options)
+  return argv.some(word => /^--ereg(?:=|$)/.test(word))
+    ? [...notes, '--ereg abbreviates --eregi here, and ignores case. Use -r for --ereg of check_http']
+    : notes
+}
+
+function describeImpliedCheck(options: HttpGiven): string[] {
+  const option: string | undefined = findImplyingTls(options)
+  const way: string = (options.port ?? options.hostname?.port) ? 'remove it' : 'use -p 80'
+  if (option !== undefined)
+    return [
+      `${option} turns on TLS, on port ${portOf(options)}. Use -S to confirm that, or ${way} for plain HTTP`,
+    ]
+  if (options.certificate === undefined || options['continue-after-certificate']) return []
+  if (asksForPage(options))
+    return [
+      'the check judges the page too. Use --continue-after-certificate to confirm that, or remove the options for the page',
+    ]
+  return (options.warning ?? options.critical) === undefined
+    ? []
+    : ['with -C, -w and -c judge the time to connect']
+}
+
+function describeImpliedTcp(options: TcpGiven): string[] {
+  const option: string | undefined = findImplyingTls(options)
+  return option === undefined
+    ? []
+    : [`${option} turns on TLS. Use -S to confirm that, or remove it for plain TCP`]
+}
+
+function findImplyingTls(options: TlsChoice): string | undefined {
+  if (!usesTls(options) || (options.ssl ?? options.certificate) !== undefined || options.hostname?.secure)
+    return undefined
+  const name = (['sni', 'ca-cert', 'client-cert', 'server-name'] as const).find(
+    each => typeof options[each] === 'string',
+  )
+  return `--${name}`
+}
+
+/** The perfdata labels of check_vip_service, for each protocol. */
+
+type Facts = ServiceFacts<Conversation>
+
+function listHttpLabels(options: HttpGiven, facts?: Facts): string[] {
+  const port: number = portOf(options)
+  if (!asksForPage(options)) return listLabels(options, port, facts, ['certificate_days', 'time'])
+  // A redirect may lead to HTTPS.
+  const handshake = usesTls(options) || followsRedirects(options) ? ['time_ssl'] : []
+  const phases = ['time_connect', ...handshake, 'time_firstbyte', 'time_transfer']
+  const single = ['time', ...listCertificate(options), 'size']
+  return listLabels(options, port, facts, single, options['extended-perfdata'] ? phases : [])
+}
+
+function listTcpLabels(options: TcpGiven, facts?: Facts): string[] {
+  return listLabels(options, vipOf(options).port, facts, ['time', ...listCertificate(options)])
+}
+
+function listUdpLabels(options: UdpGiven, facts?: Facts): string[] {
+  return listLabels(options, vipOf(options).port, facts)
+}
+
+function listDnsLabels(options: DnsGiven, facts?: DnsFacts): string[] {
+  const { port } = nameServerOf(options)
+  const first: string[] = listLabels(options, port, facts)
+  if (options.transport !== 'both') return first
+  const second: string[] = listLabels(options, port, facts?.overTcp).map(label => `tcp_${label}`)
+  return [...first, ...second]
+}
+
+function listCertificate({ certificate }: ServiceOptions): string[] {
+  return certificate === undefined ? [] : ['certificate_days']
+}
+
+/**
+ * @param single the labels of the VIP if the check makes one connection
+ * @param phases the further labels of the VIP, with any number of connections
+ */
+function listLabels(
+  { config, connections, realserver }: Pick<ServiceOptions, 'config' | 'connections' | 'realserver'>,
+  port: number,
+  facts: Facts | undefined,
+  single: readonly string[] = ['time'],
+  phases: readonly string[] = [],
+): string[] {
+  let servers: string[] = realserver.map(each => formatEndpoint(each.host, each.port ?? port))
+  if (config !== undefined) {
+    if (facts === undefined || facts.problem !== undefined) return []
+    servers = [...facts.realServers.map(({ endpoint }) => endpoint), ...(facts.skipped ?? [])]
+  }
+  const ofVip = connections === 1 ? single : ['failed', 'time', 'time_max', 'connections']
+  return [...ofVip, ...phases, ...servers.map(name => `${name}_time`)]
+}
 
 export const check: Check = defineCheck({
   name: 'check_vip_service',

@@ -1,34 +1,58 @@
-import { findProxies, limitSources, type NoteSource, type SourceReport } from '@lvs/checks/balancers'
+import {
+  findProxies,
+  limitSources,
+  type NoteSource,
+  type ProgramFacts,
+  type SourceReport,
+} from '@lvs/checks/balancers'
 import {
   addressesOf,
   elsewhere,
+  familyOf,
   formatEndpoint,
   formatService,
   inspect,
+  keepalivedUnit,
+  networkOf,
+  runCommand,
+  thisHost,
   unique,
   uniqueBy,
   vipsOf,
 } from '@lvs/checks/core'
-import type {
-  DirectorFacts,
-  DriftFacts,
-  LocalDirectorFacts as LocalFacts,
-  RealServerFacts,
+import {
+  compareFacts,
+  type DirectorFacts,
+  type DriftFacts,
+  type LocalDirectorFacts as LocalFacts,
+  listOwnServices,
+  listSources,
+  locateVips,
+  type RealServerFacts,
 } from '@lvs/checks/facts'
-import { compareFacts, listOwnServices, listSources, locateVips } from '@lvs/checks/facts'
 import type { DirectorOptions } from '@lvs/checks/options'
-import { type Outcome, readHostName, readLocalAddresses, valueIfOk, waitUntilIdle } from '@lvs/checks/probe'
-import type { TableRow } from '@lvs/checks/simulation'
-import { splitWords } from '@lvs/plugin/text'
+import {
+  findUnstarted,
+  type Outcome,
+  type Probes,
+  readHostName,
+  readLocalAddresses,
+  readSetting,
+  valueIfOk,
+  waitUntilIdle,
+} from '@lvs/checks/probe'
+import type { Link, TableRow } from '@lvs/checks/simulation'
+import { quoteWord, say, splitWords } from '@lvs/plugin/text'
+import { undefinedIfEmpty } from '#core/lists.ts'
 import { runInTurns } from '#probe/concurrency.ts'
+import { report } from '#rules/cluster.ts'
+import type { Finding } from '#rules/findings.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
 import { emptyLayout, listServices } from '#site/plan/layout.ts'
 import type { AdvertFilter, Instance, View } from '#wire/answer.ts'
 import type { Layout, VirtualService } from '#wire/layout.ts'
 import { describePast, readHistory } from './history.ts'
 import { describeKernel, gatherCounters, gatherTraffic, readKernel } from './kernel.ts'
-import { describeLinks } from './links.ts'
-import { judgeUnits, listUnits } from './not-enabled.ts'
 import { findOwnCalls } from './own-calls.ts'
 import { addConnections, findLocalCall, withoutUntested } from './own-services.ts'
 import { gatherShortages } from './resources/gather.ts'
@@ -317,4 +341,62 @@ function describeRealServer(name: string, facts: readonly RealServerFacts[]): La
     vips: unique(targets.flatMap(({ vip }) => vip ?? [])),
     services: uniqueBy(services, ({ key }) => key),
   }
+}
+
+/** What decides whether the kernel removes several VIPs together. */
+
+const max = { links: 100, addresses: 200 }
+
+/** The interfaces with IPv4 VIPs that have a subnet. No check needs them, so a failure only leaves them unknown. */
+async function describeLinks({ expected, network }: LocalFacts, probes: Probes): Promise<Link[] | undefined> {
+  if (!expected.ok || !network.ok) return undefined
+  const hasSubnet = ({ address, prefix = 32 }: { address: string; prefix?: number | undefined }) =>
+    familyOf(address) === 4 && prefix < 32
+  const used = new Set(
+    expected.value.instances.flatMap(each =>
+      each.vips.filter(hasSubnet).map(vip => vip.device ?? each.interface),
+    ),
+  )
+  const held = Map.groupBy(network.value.holdings.filter(hasSubnet), each => each.interface)
+  const links: Link[] = []
+  for (const { name: device, addresses: own } of network.value.interfaces) {
+    if (own === undefined || !used.has(device)) continue
+    // The kernel lists the primary address of a subnet before the others.
+    const firsts = Map.groupBy(held.get(device) ?? [], ({ address, prefix = 32 }) =>
+      networkOf(address, prefix),
+    )
+    const addresses = [...own.filter(hasSubnet), ...firsts.values().flatMap(same => same.slice(0, 1))]
+    if (addresses.length > max.addresses || links.length === max.links) continue
+    const setting = await readSetting(device, 'promote_secondaries', { readFile: probes.readFile })
+    links.push({
+      device,
+      addresses: addresses.map(({ address, prefix = 32 }) => [address, prefix]),
+      promotes: setting.ok ? setting.value.all + setting.value.own > 0 : undefined,
+    })
+  }
+  return undefinedIfEmpty(links)
+}
+
+/** The units of keepalived, and of the programs that no notify script may start. */
+function listUnits(director: LocalFacts | undefined, programs: readonly ProgramFacts[]): string[] {
+  const { keepalived, manager = { unit: keepalivedUnit } } = director ?? {}
+  const own = keepalived?.ok && keepalived.value.running !== undefined ? manager.unit : undefined
+  return [own ?? [], ...programs.map(({ unit, isScripted }) => (isScripted ? [] : (unit ?? [])))].flat()
+}
+
+/** Reports those of these running units that no boot starts. */
+async function judgeUnits(units: readonly string[], { probes, deadline }: Context): Promise<Finding[]> {
+  const found = unique(units).map(async (unit): Promise<Finding[]> => {
+    if ((await findUnstarted(unit, true, probes, deadline)) !== 'disabled') return []
+    const text = say`${unit} runs on ${thisHost}, but is not enabled: systemd does not start it after a reboot`
+    const actions = [runCommand(`systemctl enable ${quoteWord(unit)}`)]
+    return [
+      report('not-enabled', text, {
+        variant: unit.replace(/\W/g, '-').slice(0, 60),
+        values: { unit },
+        actions,
+      }),
+    ]
+  })
+  return (await Promise.all(found)).flat()
 }

@@ -1,19 +1,44 @@
-import { unique } from '@lvs/checks/core'
-import { handleEvents, pause, Turns, waitUntilIdle } from '@lvs/checks/probe'
-import { type Gathered, secondsLeft } from '#agent/run-check.ts'
+import {
+  continueTraffic,
+  keyOfServer,
+  loadTraffic,
+  roundSeconds,
+  slowMs,
+  type TimeBucket,
+} from '@lvs/checks/balancers'
+import { formatEndpoint, unique } from '@lvs/checks/core'
+import { type Conversation, type DirectResult, isUnheard, type ServiceFacts } from '@lvs/checks/facts'
+import {
+  handleEvents,
+  type Probes,
+  pause,
+  type Target,
+  Turns,
+  waitAtMost,
+  waitUntilIdle,
+} from '@lvs/checks/probe'
+import { describeTarget } from '@lvs/checks/runtime'
+import { limitWaiting, readCall, type Timer } from '@lvs/plugin/runner'
+import { type Checked, type Gathered, runCheck, secondsLeft } from '#agent/run-check.ts'
+import { listByServer, type ServerTraffic } from '#balancers/traffic/select.ts'
 import { runInTurns } from '#probe/concurrency.ts'
+import { hasTrait } from '#rules/rule-index.ts'
 import { hasTimedService } from '#site/file/site-options.ts'
+import { agentCommands, agentWords } from '#site/options/agent-commands.ts'
+import { type Call, type Checks, checkOf, commandOf } from '#site/options/call.ts'
 import { AddressIndex } from '#site/plan/address-index.ts'
 import type { Plan, PlanHost } from '#site/plan/plan.ts'
 import { nameOf } from '#site/plan/plan-layout.ts'
-import type { Report } from '#wire/answer.ts'
+import type { Report, View } from '#wire/answer.ts'
 import type { Layout, VirtualService } from '#wire/layout.ts'
+import { readAnswer } from '#wire/read-answer.ts'
+import type { DirectAnswer } from '#wire/snapshot.ts'
 import type { AgentContext, Heard } from './agents.ts'
-import { askDirectly, askThroughAgents } from './direct-requests.ts'
 import { awaitFloating, matchInterrupted, matchUnconfirmed, mayBeStarting, type Repeat } from './failover.ts'
+import { nameInCache } from './last-known.ts'
 import { type RunningChecks, watchNeighbours } from './neighbours.ts'
 import { listTasks, type Task } from './plan-tasks.ts'
-import { timeSlowServers } from './slow-servers.ts'
+import { callAgent } from './transport.ts'
 
 /** Milliseconds in which a healthy service answers, without those in which this process is busy. */
 const patience = 1_000
@@ -159,4 +184,180 @@ function findSuspects(heard: readonly Heard[], index: AddressIndex): string[] {
 
 function listHosts(service: VirtualService | undefined, index: AddressIndex): string[] {
   return service === undefined ? [] : [service.vip ?? [], index.serversOf(service)].flat()
+}
+
+/** One slow answer of a real server proves nothing. So the monitoring host asks again, and remembers the result. */
+
+/** A suspect needs so many times as long as the quickest sibling. */
+const factor: number = 10
+/** One slow host may be behind many services. */
+const maxServices: number = 5
+/** Seconds for all that follows. */
+const reserve: number = 3
+
+/** @param heard the results of the tasks, in their order */
+export async function timeSlowServers(
+  tasks: readonly Task[],
+  heard: readonly Heard[],
+  { vips }: Layout,
+  index: AddressIndex,
+  { options, probes, deadline }: AgentContext,
+): Promise<ServerTraffic[] | undefined> {
+  const asked = tasks.flatMap(({ about, sample }, at) => {
+    const [report] = heard[at]?.reports ?? []
+    const key: string | undefined = about && index.serviceOf(about)?.key
+    const first: DirectResult[] = listAnswers(report)
+    return key === undefined || sample === undefined || first.length < 2 ? [] : { key, sample, first }
+  })
+  if (asked.length === 0) return undefined
+  const began: number = deadline.elapsed()
+  const repeated = asked
+    .filter(({ first }) => isSuspicious(first, secondsLeft(deadline) - reserve))
+    .slice(0, maxServices)
+    .map(async ({ key, sample, first }) => {
+      const later: DirectResult[] = (await Promise.all([sample(), sample()])).flatMap(listAnswers)
+      const seconds: number = roundSeconds((deadline.elapsed() - began) / 1000)
+      const byServer = Map.groupBy([...first, ...later], each => formatEndpoint(each.address, each.port))
+      return [...byServer].map(([server, own]) => [keyOfServer(key, server), [sumUp(own, seconds)]] as const)
+    })
+  const buckets = new Map((await Promise.all(repeated)).flat())
+  const memory = await loadTraffic(nameInCache(options, 'own', vips.toSorted()[0]), probes, deadline)
+  if (memory.subjects.size + buckets.size === 0) return undefined
+  const news = { source: 'own requests', time: deadline.today(), stretches: buckets } as const
+  return listByServer(await continueTraffic(memory, news))
+}
+
+function listAnswers(report: Pick<Report, 'observed'> | undefined): DirectResult[] {
+  const [request] = report?.observed?.requests ?? []
+  return request?.isUnconfirmed ? [] : (request?.servers.filter(({ answers }) => answers) ?? [])
+}
+
+/** @param left seconds for the next answer */
+function isSuspicious(answers: readonly DirectResult[], left: number): boolean {
+  const times: number[] = answers.map(({ seconds = 0 }) => seconds)
+  const least: number = Math.max(slowMs / 1000, factor * Math.min(...times))
+  return times.some(each => each >= least) && Math.max(...times) < left
+}
+
+/** The quickest answer counts, so a server is only slow if all of them are. */
+function sumUp(answers: readonly DirectResult[], seconds: number): TimeBucket {
+  const ms: number = Math.round(1000 * Math.min(...answers.map(each => each.seconds ?? 0)))
+  return { age: 0, seconds, requests: answers.length, failed: 0, ms }
+}
+
+/** Asks each director what the VIP is asked: at its own address, or else through its agent. */
+
+/** Milliseconds for a connection. The kernel repeats a lost SYN after one second. */
+const connectMs = 1_300
+/** A proxy with one broken backend fails now and then on each director. So only an error that repeats counts. */
+const tries = 3
+
+/** A request to one director, with its command line. */
+type DirectCall = Pick<DirectAnswer, 'host' | 'key'> & { readonly words: readonly string[] }
+
+/** The answers at the own addresses of the directors. A request without a connection has none. */
+async function askDirectly(
+  hosts: readonly PlanHost[],
+  checks: Checks,
+  asking: AgentContext,
+): Promise<DirectAnswer[]> {
+  const all = hosts.flatMap(({ name: host, local }) =>
+    (local?.requests ?? []).map(
+      ({ key, call }): DirectCall => ({ host, key, words: commandOf(call, checks) }),
+    ),
+  )
+  const answers = await runInTurns(all, each => asking.once([each], () => askUntilSure(each, asking)))
+  return answers.flatMap(each => each ?? [])
+}
+
+async function askUntilSure(question: DirectCall, asking: AgentContext): Promise<DirectAnswer | undefined> {
+  let answer: DirectAnswer | undefined
+  for (let tried = 0; tried < tries; tried++) {
+    const began = asking.deadline.elapsed()
+    const checked = await runUnlessFiltered(question, asking)
+    const attempts = (checked?.facts as ServiceFacts<Conversation> | undefined)?.vip ?? []
+    if (checked === undefined || attempts.every(isUnheard)) return undefined
+    answer = toAnswer(question, checked.report, 'monitoring host', asking)
+    if (answer?.problem === undefined || asking.deadline.elapsed() - began > connectMs) break
+  }
+  return answer
+}
+
+/** A firewall may open the port only for the VIP. That must not use up the time of a healthy run. */
+function runUnlessFiltered(
+  { host, key, words }: DirectCall,
+  asking: AgentContext,
+): Promise<Checked | undefined> {
+  // UDP has no connection that could show an open port.
+  if (key.startsWith('UDP ')) return waitAtMost(connectMs, runCheck(words, asking, host))
+  const { promise: filtered, resolve } = Promise.withResolvers<undefined>()
+  let timer: Timer | undefined
+  const watch = <Request extends { readonly target: Target }>(request: Request): Request => {
+    timer ??= limitWaiting(connectMs, () => resolve(undefined))
+    return { ...request, target: { ...request.target, onOpen: timer.stop } }
+  }
+  const probes: Probes = {
+    ...asking.probes,
+    tcp: (request, deadline) => asking.probes.tcp(watch(request), deadline),
+    http: (request, deadline) => asking.probes.http(watch(request), deadline),
+  }
+  return Promise.race([runCheck(words, { ...asking, probes }, host), filtered])
+}
+
+/** Asks the agents for the services that listen on all addresses, but that the monitoring host does not reach there. */
+async function askThroughAgents(
+  hosts: readonly PlanHost[],
+  views: readonly View[],
+  known: readonly DirectAnswer[],
+  checks: Checks,
+  asking: AgentContext,
+): Promise<DirectAnswer[]> {
+  const answers = await runInTurns(hosts, async ({ name, address, local }) => {
+    const { services = [] } = views.find(({ host }) => host === name) ?? {}
+    const isMissing = (key: string): boolean =>
+      services.some(each => each.key === key && each.socket === 'open') &&
+      !known.some(each => each.host === name && each.key === key)
+    const missing = (local?.requests ?? []).flatMap(({ key, agentCall: call }) =>
+      call !== undefined && isMissing(key) ? { key, call } : [],
+    )
+    if (missing.length === 0) return []
+    const calls = missing.map(({ call }) => commandOf(call, checks))
+    const words = (seconds: number) => agentWords(calls, seconds)
+    const run = await asking.once([name, address, calls], () =>
+      callAgent({ name, address }, { command: agentCommands.requests, words }, readAnswer, asking),
+    )
+    return missing.flatMap(({ key, call }) => {
+      // NRPE runs the requests of its file, which may be others.
+      const target = targetOf(call, checks)
+      const report = run.ok ? run.value.reports.find(one => one.target === target) : undefined
+      // An agent does not show whether it had a connection.
+      const isHeard = report?.problems.every(({ rule }) => !hasTrait(rule, 'no connection'))
+      return (report && isHeard && toAnswer({ host: name, key }, report, 'agent', asking)) || []
+    })
+  })
+  return answers.flat()
+}
+
+function targetOf(call: Call, checks: Checks): string | undefined {
+  const read = readCall(checkOf(call, checks), commandOf(call, checks).slice(1))
+  return 'exitCode' in read ? undefined : describeTarget(read)
+}
+
+function toAnswer(
+  { host, key }: Pick<DirectAnswer, 'host' | 'key'>,
+  { state, problems: all, certificateEnd, observed }: Omit<Report, 'host'>,
+  from: DirectAnswer['from'],
+  { deadline }: AgentContext,
+): DirectAnswer | undefined {
+  if (state === 'UNKNOWN') return undefined
+  const [database] = observed?.databases ?? []
+  const seen = { ...(certificateEnd && { certificateEnd }), ...(database && { database }) }
+  const heard = { host, key, from, time: deadline.today(), ...seen }
+  const problems = all.filter(({ rule }) => !hasTrait(rule, 'of database'))
+  // A certificate that is about to expire must not hide a wrong answer.
+  const problem = problems.find(({ clients }) => clients !== 'nothing yet') ?? problems[0]
+  if (problem === undefined) return heard
+  const { rule, values, text, clients } = problem
+  const symptom = `${values?.symptom ?? text}`
+  return { ...heard, problem: { rule, symptom, doesHurt: clients !== 'nothing yet' } }
 }

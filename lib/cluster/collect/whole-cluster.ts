@@ -1,11 +1,13 @@
 import { minFailures, sumPresent } from '@lvs/checks/balancers'
 import { inspect } from '@lvs/checks/core'
-import { collectGarbage, waitAtMost } from '@lvs/checks/probe'
+import { collectGarbage, type Probes, waitAtMost } from '@lvs/checks/probe'
 import { isStarved } from '@lvs/plugin/runner'
 import { quoteWord } from '@lvs/plugin/text'
 import { type Context, type Gathered, secondsLeft } from '#agent/run-check.ts'
 import { describeFailure } from '#agent/summarize.ts'
+import { showsUse } from '#balancers/pool-use.ts'
 import { shareRoutes } from '#probe/share-routes.ts'
+import { clusterFiles } from '#probe/stored-files.ts'
 import { type DirectorSource, hasOnlyCopies, nameDirectors } from '#site/file/directors.ts'
 import { readCluster } from '#site/file/read-cluster.ts'
 import type { Site } from '#site/file/site.ts'
@@ -19,22 +21,26 @@ import { makePlan } from '#site/plan/make-plan.ts'
 import { refuseUnknownTrackers } from '#site/plan/mismatches.ts'
 import type { Plan } from '#site/plan/plan.ts'
 import { describeCluster } from '#site/plan/plan-layout.ts'
-import { listPrograms } from '#wire/older-trees.ts'
+import { names } from '#wire/fields.ts'
+import { hasTakenOver } from '#wire/handover.ts'
+import { unpackHandover } from '#wire/handover-content.ts'
+import { identifyOccurrence } from '#wire/occurrence-times.ts'
+import type { Occurrence } from '#wire/occurrences.ts'
+import { listPools, listPrograms } from '#wire/older-trees.ts'
 import type { SentProgram } from '#wire/program.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { ratePage } from '#wire/website-answers.ts'
 import type { AgentContext, AskedCluster } from './agents.ts'
 import { checkConfiguration } from './configuration.ts'
-import { loadOccurrences } from './occurrences.ts'
+import { openOfCluster } from './last-known.ts'
+import { type Earlier, loadOccurrences } from './occurrences.ts'
 import { listOrigins, toSource } from './origins.ts'
 import { findOwnOutage } from './own-router.ts'
 import { findPlannedHosts } from './planned-hosts.ts'
 import { findReplicas } from './replicas.ts'
 import { runPlan } from './run-plan.ts'
 import { Survey, type Urgency } from './survey.ts'
-import { takeOver } from './take-over.ts'
 import { placeTrafficSettings } from './traffic-settings.ts'
-import { loadUsedPools } from './used-pools.ts'
 
 /** Milliseconds that the checks wait for directors about which nothing is known: for the first one, then for the others. */
 const beforeChecks = { first: 2_000, others: 500 }
@@ -255,4 +261,45 @@ function refuse(error: unknown, { cluster }: ClusterOptions): Gathered {
   if (!(error instanceof Refusal || error instanceof RangeError)) throw error
   const problem = describeFailure(error.message, error instanceof Refusal ? error.hint : undefined)
   return { problem, layout: emptyLayout(cluster ?? 'lvs'), reports: [], views: [] }
+}
+
+/** A node that takes a service over continues the occurrences of that service, because its own may be old or missing. */
+
+export function takeOver(earlier: Earlier, options: ClusterOptions, now: number): Earlier {
+  const { sightings: own = { list: [] }, observer } = earlier
+  const { about, handover } = options
+  if (about === undefined || hasTakenOver(own, options)) return earlier
+  // The user of the other node may have another id.
+  const handed: Occurrence[] = unpackHandover(handover?.packed).sightings.map(each =>
+    each.observer === undefined ? each : { ...each, observer },
+  )
+  const replaced = new Set(handed.map(identifyOccurrence))
+  const list: Occurrence[] = [...handed, ...own.list.filter(each => !replaced.has(identifyOccurrence(each)))]
+  return { ...earlier, sightings: { ...own, list, terms: { ...own.terms, [about]: now } } }
+}
+
+/** A reload clears the counters of a proxy, and nginx has none. So the monitoring host remembers which pools it has seen in use. */
+
+/** Returns the pools that earlier runs have seen in use, and adds those of this one for the next. */
+export async function loadUsedPools(
+  { layout, views }: Pick<Snapshot, 'layout' | 'views'>,
+  options: ClusterOptions,
+  probes: Probes,
+): Promise<string[] | undefined> {
+  const pools = listPools(views)
+  if (pools.length === 0) return undefined
+  const directors = layout.directors.map(({ addresses }) => addresses[0])
+  const file = openOfCluster(clusterFiles.usedPools, [options, directors], probes, names)
+  const saved = new Set(await file.load())
+  const earlier = saved.union(new Set(unpackHandover(options.handover?.packed).usedPools))
+  // A pool that has left the files starts again as a new one.
+  const isComplete: boolean = layout.directors.every(director =>
+    views.some(
+      ({ host, programs }) => host === director.name && programs?.every(each => !each.hasUnknownPools),
+    ),
+  )
+  const kept = isComplete ? earlier.intersection(new Set(pools.map(pool => pool.name))) : earlier
+  const next = kept.union(new Set(pools.filter(showsUse).map(pool => pool.name)))
+  if (next.symmetricDifference(saved).size > 0) await file.save([...next])
+  return kept.size === 0 ? undefined : [...kept]
 }

@@ -1,22 +1,27 @@
 /** The part of check_lvs_failover that `status` and `--about redundancy` report. */
 
 import { isPaused } from '@lvs/checks/balancers'
-import { fix } from '@lvs/checks/core'
+import { fix, groupAlike } from '@lvs/checks/core'
+import { isNamed, type Part } from '@lvs/checks/rules'
+import { findPriority, isSameTracker, listWatches } from '@lvs/checks/simulation'
 import type { Gap } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
 import { type Cluster, hasConfiguration } from '#model/cluster.ts'
+import { findRole } from '#model/hosts.ts'
 import type { Director } from '#model/parts.ts'
-import type { Concern } from '#model/problem.ts'
+import type { Concern, Problem } from '#model/problem.ts'
 import { listProxyTrees } from '#model/trees.ts'
+import { covers } from '#predict/broken.ts'
 import { contradictsRoles, listGeneralDoubts } from '#predict/doubts.ts'
 import { predictFailures, predictServerFailures } from '#predict/failures.ts'
+import { listVipAddresses } from '#predict/moves.ts'
+import { hasKeepalived } from '#predict/other-servers.ts'
 import { makeOutlook, type Outlook, type Weakness } from '#predict/outlook/outlook.ts'
 import type { Prediction } from '#predict/prediction.ts'
 import { adviseUpgrade, makeGap } from '#predict/words.ts'
-import { hasTrait } from '#rules/rule-index.ts'
+import type { ReasonId } from '#rules/concerns.ts'
+import { findLinks, hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
 import { gatewaysOf } from '#simulation/ipvs/gateways.ts'
-import { repeatsFault } from './repeats.ts'
-import { listMovingVips, listUnsettledVips, type UnsettledVips } from './unsettled-vips.ts'
 
 /** Only the weaknesses that alarm. */
 export interface FailoverRisks extends Pick<Outlook, 'weaknesses' | 'unseen'> {
@@ -157,4 +162,165 @@ function describeOlder(names: string): Gap {
     reason: `the trackers of ${names} are unknown`,
     actions: [adviseUpgrade(names)],
   }
+}
+
+/** Tells the concerns that only repeat a fault from the weaknesses that would remain after its repair. */
+
+const subjects = ['vips', 'services', 'websites', 'trackers'] as const
+
+const election: readonly Part[] = ['adverts', 'instance', 'holder']
+const servers: readonly Part[] = ['entry', 'member', 'pool', 'forwarding']
+
+/** The parts whose faults lead to a concern: by its reason, or else by its rule. */
+const origins: Readonly<Partial<Record<ReasonId | Concern['rule'], readonly Part[]>>> = {
+  FAULT: election,
+  deaf: ['adverts'],
+  'no such instance': election,
+  'sync group': election,
+  'not run': ['tracker'],
+  'tracker ignored': ['tracker'],
+  table: servers,
+  'vip-would-split': election,
+  'vip-would-vanish': election,
+  'gateway-would-part': ['NAT'],
+  'service-would-be-missing': ['entry'],
+  'no-server-would-remain': servers,
+  'sorry-server-would-answer': servers,
+  'fewer-servers-would-remain': servers,
+  'quorum-would-be-lost': servers,
+  'failure-would-go-unnoticed': ['choice'],
+}
+
+function repeatsFault(concern: Concern, problems: readonly Problem[]): boolean {
+  const { state, about, values: { reason, isPresent } = {} } = concern
+  if (isPresent) return true
+  if (state === 'OK' || state === 'UNKNOWN') return false
+  if (problems.some(each => each.rule === reason || explains(each, concern))) return true
+  if (isUdpByMistake(concern, problems)) return true
+  // The pools of a proxy are played as they are, and they may share their servers.
+  if (about.backEnds !== undefined)
+    return origins[concern.rule] === servers && problems.some(({ rule }) => hasTrait(rule, 'of back end'))
+  const causes: Problem[] = problems.filter(each => mayCause(each, concern))
+  // A concern about several things is news unless a problem covers each of them.
+  return (
+    causes.length > 0 &&
+    subjects.every(kind =>
+      (about[kind] ?? []).every(name => causes.some(each => covers(each.about[kind], name))),
+    )
+  )
+}
+
+/** Without a valid protocol, keepalived uses UDP. The weaknesses of UDP end when that line is fixed. */
+function isUdpByMistake(
+  { rule, about: { services = [] }, values }: Concern,
+  problems: readonly Problem[],
+): boolean {
+  if (rule !== 'clients-would-stay' || values?.cause === 'persistence') return false
+  const mistaken: string[] = problems.flatMap(each =>
+    each.rule === 'no-protocol' || each.rule === 'unknown-protocol' ? (each.about.services ?? []) : [],
+  )
+  return services.length > 0 && services.every(key => mistaken.includes(key))
+}
+
+function explains(problem: Problem, { rule, about, values = {} }: Concern): boolean {
+  return (
+    isNamed(findLinks(problem.check, problem), { rule, variant: values.reason ?? values.cause }) &&
+    subjects.every(
+      kind => !about[kind]?.length || about[kind].some(name => covers(problem.about[kind], name)),
+    )
+  )
+}
+
+function mayCause(problem: Problem, { rule, about, values: { reason } = {} }: Concern): boolean {
+  const parts: readonly Part[] = origins[reason ?? rule] ?? []
+  // The IPVS tables are played as configured, so only a mistake in a file changes them.
+  const isPlayed: boolean = about.services === undefined || isMistakeInFile(problem.check, problem.rule)
+  return isPlayed && parts.some(part => problem.shows === part || problem.breaks?.includes(part))
+}
+
+/** The instances whose roles are broken or changing. */
+
+/** The VIPs whose failover is not predicted: the result would only repeat a fault, or would be over in a moment. */
+interface UnsettledVips {
+  /** Absent: all of them. */
+  readonly vips?: readonly string[] | undefined
+  readonly reason: string
+}
+
+function* listUnsettledVips(cluster: Cluster): Generator<UnsettledVips> {
+  const { situation, directors, leaderships, problems } = cluster
+  for (const { name, keepalived } of situation.directors) {
+    if (keepalived === 'host down') yield { reason: `${name} is down` }
+    if (keepalived === 'unknown' && problems.some(({ host }) => host === name))
+      yield { reason: `the roles of ${name} are unknown` }
+    if (keepalived === 'stopped' && hasKeepalived(cluster.findDirector(name)))
+      yield { reason: `keepalived is not running on ${name}` }
+  }
+  for (const { host, about } of problems.filter(contradictsRoles))
+    yield { vips: about.vips, reason: `the VIPs of ${host} may not follow its roles` }
+  for (const director of situation.directors) {
+    const failing = director.failing.filter(({ name }) => !leaderships.some(({ script }) => script === name))
+    for (const instance of director.model.instances) {
+      const tracker = listWatches(instance).find(watch => failing.some(each => isSameTracker(each, watch)))
+      if (tracker !== undefined)
+        yield {
+          vips: listVipAddresses([instance]),
+          reason: `${tracker.name} already fails on ${director.name}`,
+        }
+    }
+  }
+  const holders = Map.groupBy(
+    directors.flatMap(({ instances }) => instances.or([]).flatMap(({ held }) => held)),
+    vip => vip,
+  )
+  for (const { name: host, instances, stuck } of directors)
+    for (const instance of instances.or([])) {
+      const { name, held, notHeld, isJustTaken } = instance
+      const vips: string[] = [...held, ...notHeld]
+      if (findRole(instance) === 'FAULT' || stuck.includes(name))
+        yield { vips, reason: `${name} is in FAULT state on ${host}` }
+      if (isJustTaken) yield { vips, reason: `${host} has just become MASTER of ${name}` }
+      for (const vip of vips) {
+        const { length } = holders.get(vip) ?? []
+        if (length > 1) yield { vips: [vip], reason: `several directors have ${vip}` }
+        if (length === 0 && cluster.findVip(vip).isCertain)
+          yield { vips: [vip], reason: `no director has ${vip}` }
+      }
+    }
+  yield* listDueTakeovers(cluster)
+}
+
+/** A director has come back, and takes its VIPs when its preempt_delay has ended. */
+function listDueTakeovers({ situation: { directors } }: Cluster): UnsettledVips[] {
+  const all = directors.flatMap(({ name: host, model, instances }) =>
+    model.instances.flatMap(instance => {
+      const { name, candidate } = instance
+      const vips: string[] = listVipAddresses([instance])
+      return candidate ? { key: vips[0] ?? name, host, vips, role: instances[name]?.role, candidate } : []
+    }),
+  )
+  const masters = new Map(
+    all.flatMap(({ key, role, candidate }) => (role === 'MASTER' ? [[key, findPriority(candidate)]] : [])),
+  )
+  return all
+    .filter(
+      ({ key, role, candidate }) =>
+        role === 'BACKUP' &&
+        candidate.preemptDelay &&
+        !candidate.nopreempt &&
+        findPriority(candidate) > (masters.get(key) ?? 255),
+    )
+    .map(({ host, vips }) => ({ vips, reason: `${host} waits for its preempt_delay` }))
+}
+
+/** The VIPs of some unrest, with those that a sync group or a script may move along. */
+function listMovingVips(unsettled: readonly UnsettledVips[], { directors, vips: all }: Cluster): Set<string> {
+  const moving = new Set(unsettled.flatMap(({ vips = [] }) => vips))
+  for (const { model } of directors)
+    for (const members of groupAlike(model.instances, each => each.candidate?.group ?? each)) {
+      const vips: string[] = listVipAddresses(members)
+      if (vips.some(vip => moving.has(vip))) for (const vip of vips) moving.add(vip)
+    }
+  for (const { address, floating } of all) if (floating) moving.add(address)
+  return moving
 }

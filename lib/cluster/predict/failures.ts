@@ -1,7 +1,7 @@
 /** Unplanned failures. */
 
-import { elsewhere, familyOf, isOfLoopback, unique } from '@lvs/checks/core'
-import type { DescribedInstance } from '@lvs/checks/parsers'
+import { elsewhere, familyOf, fix, isOfLoopback, unique } from '@lvs/checks/core'
+import type { DescribedInstance, Watch } from '@lvs/checks/parsers'
 import {
   type Director,
   type Event,
@@ -10,6 +10,7 @@ import {
   listWatches,
   type Tracked,
 } from '@lvs/checks/simulation'
+import type { Gap } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
@@ -18,15 +19,14 @@ import { addDirectors, addServers, assess } from './assess.ts'
 import { blame, findBrokenScript, isCertain } from './broken.ts'
 import { describePromotions, listPromotions } from './leaders.ts'
 import { findSimulated, listVipAddresses, makeIdleEvent } from './moves.ts'
-import { describeQuestion, type Prediction, sortConcerns, stateOf } from './prediction.ts'
+import { describeQuestion, type Played, type Prediction, sortConcerns, stateOf } from './prediction.ts'
 import { listKnownPrograms, listSelfFinding, predictUntracked } from './programs.ts'
 import { findServerOn, findUsedServer, listPrograms } from './services/places.ts'
 import { predictServerFailure } from './services/server.ts'
 import { listSubjects } from './services/subjects.ts'
 import { judgeUnknownPools } from './services/takeover.ts'
 import { explainStay } from './stay.ts'
-import { applyStoppingScript, qualifyScripts } from './stopping-scripts.ts'
-import { cannotPredict, joinServices, unpredictable } from './words.ts'
+import { cannotPredict, describeUnknownHolder, joinServices, unpredictable } from './words.ts'
 
 /** A director dies, or one of its trackers fails. */
 export interface Failure {
@@ -203,5 +203,82 @@ function adviseTracking(host: string, cluster: Cluster): Concern | [] {
     because,
     actions: [elsewhere(action)],
     about: { host, instances, services: services.map(({ key }) => key) },
+  }
+}
+
+/** A tracked script may stop keepalived itself. Then all VIPs of its director move, whatever its weight is. */
+
+/** These programs only test something. */
+const plainTest: RegExp = /^(?:(?:\/usr)?\/s?bin\/)?(?:curl|wget|nc|ping|test|true|false|pgrep|pidof)$/
+
+/** keepalived does not run a script that each instance ignores. */
+function findFailedScript(event: Event, { situation }: Cluster): Watch | undefined {
+  if (event.kind !== 'fails' || event.tracker.kind !== 'script') return undefined
+  return findSimulated(situation, event.director)
+    ?.model.instances.flatMap(listWatches)
+    .find(each => isSameTracker(each, event.tracker) && !each.ignoredFor)
+}
+
+/** Returns what a failure means for keepalived. Such a script acts in its first run, so `fall` has no effect. */
+function applyStoppingScript(event: Event, cluster: Cluster): Event {
+  const script: Watch | undefined = findFailedScript(event, cluster)
+  const { director } = event
+  return script && cluster.findDirector(director)?.stoppers.get(script.name) === 'yes'
+    ? { kind: 'stops', director, delay: { least: 0, most: script.interval ?? 1 } }
+    : event
+}
+
+/** Names what a prediction has assumed about each failed script. */
+function qualifyScripts(played: Played, events: readonly Event[], cluster: Cluster): Played {
+  return events.reduce((prediction, event) => qualifyScript(prediction, event, cluster), played)
+}
+
+function qualifyScript(played: Played, event: Event, cluster: Cluster): Played {
+  const script: Watch | undefined = findFailedScript(event, cluster)
+  if (script === undefined) return played
+  const { name, looksFor, program = '' } = script
+  const assume = (subject: string, reason: string): Gap[] => [
+    ...played.unseen,
+    { subject, reason, actions: [] },
+  ]
+  const isStay = ({ rule, about }: Concern): boolean =>
+    rule === 'vip-would-stay' && about.trackers?.includes(name) === true
+  switch (cluster.findDirector(event.director)?.stoppers.get(name)) {
+    case 'yes':
+      return {
+        ...played,
+        outcome: `the script stops keepalived: ${played.outcome}`,
+        unseen: assume(
+          `whether ${name} stops keepalived at each failure`,
+          'it has such a command, so the prediction assumes that',
+        ),
+      }
+    case 'maybe':
+      return {
+        ...played,
+        concerns: played.concerns.map(each => (isStay(each) ? doubtStay(each, name) : each)),
+      }
+    case 'no':
+      return played
+    default:
+      if (looksFor !== undefined || plainTest.test(program) || !played.concerns.some(isStay)) return played
+      return {
+        ...played,
+        unseen: assume(
+          `whether ${name} stops keepalived itself`,
+          'the prediction assumes that it only returns an exit code',
+        ),
+      }
+  }
+}
+
+function doubtStay(concern: Concern, script: string): Concern {
+  return {
+    ...concern,
+    ...unpredictable,
+    text: describeUnknownHolder(joinWords(concern.about.vips ?? [], 3) || 'the role MASTER'),
+    because: `${script} tries to stop keepalived, but that may fail or leave the VIPs there`,
+    actions: [elsewhere(fix('Use exit 1 instead, and track the script without weight'))],
+    isByDesign: true,
   }
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { watchConfiguration } from '../../../lib/cluster/commands/objects/watch-configuration.ts'
+import { watchConfiguration } from '../../../lib/cluster/commands/objects/plan-objects.ts'
 import { checkOf, wordsOf } from '../../../lib/cluster/site/options/call.ts'
 import { readCall } from '../../../lib/plugin/run/call.ts'
 import { describeCall } from '../../../lib/plugin/run/present.ts'

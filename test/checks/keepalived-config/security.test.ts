@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { lintSecurity } from '../../../lib/checks/keepalived-config/host/gather/security.ts'
+import { lintSecurity } from '../../../lib/checks/keepalived-config/host/gather/files.ts'
 import type { FileFacts } from '../../../lib/checks/probe/files/file-facts.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import { goodConfig, modelOf, scriptFacts } from '../../support/keepalived-config.ts'

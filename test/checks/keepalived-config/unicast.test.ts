@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { thisHost } from '../../../lib/checks/core/phrase.ts'
-import { hasUnicast, lintUnicast } from '../../../lib/checks/keepalived-config/host/gather/addresses.ts'
+import { hasUnicast, lintUnicast } from '../../../lib/checks/keepalived-config/host/gather/gather.ts'
 import { parseInterfaces } from '../../../lib/checks/parsers/host/parse-interfaces.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import { formatHint } from '../../../lib/plugin/result/action.ts'

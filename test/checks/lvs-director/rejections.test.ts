@@ -4,7 +4,7 @@ import {
   countRejections,
   coversTime,
   type Reading,
-} from '../../../lib/checks/lvs-director/path/gather/count-rejections.ts'
+} from '../../../lib/checks/lvs-director/path/gather/rejections.ts'
 
 const tunnel: Bottleneck = {
   of: 'requests',

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { check } from '../../../lib/checks/lvs-realserver/check.ts'
-import { loadRanges, servicePort } from '../../../lib/checks/lvs-realserver/option-types.ts'
+import { loadRanges, servicePort } from '../../../lib/checks/lvs-realserver/options.ts'
 import { failure } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { run } from '../../../lib/plugin/run/run.ts'

@@ -1,7 +1,6 @@
 import { afterAll, expect, test } from 'vitest'
-import { check } from '../../../lib/checks/vip-service/check.ts'
+import { check, describeImpliedHttp } from '../../../lib/checks/vip-service/check.ts'
 import { portOf, usesTls } from '../../../lib/checks/vip-service/http/request.ts'
-import { describeImpliedHttp } from '../../../lib/checks/vip-service/implied.ts'
 import { readCall } from '../../../lib/plugin/run/call.ts'
 import { makeCertificates } from '../../support/certificates.ts'
 import { startSite } from '../../support/http-server.ts'

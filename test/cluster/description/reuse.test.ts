@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { readConfigOf } from '../../../lib/checks/parsers/keepalived/read.ts'
 import type { ConfigFiles, SourceFile } from '../../../lib/checks/parsers/keepalived/sources.ts'
-import { reuseDescription } from '../../../lib/cluster/agent/describe/reuse.ts'
+import { reuseDescription } from '../../../lib/cluster/agent/describe/describe-self.ts'
 import type { Self } from '../../../lib/cluster/agent/describe/write-self.ts'
 import { makeStore } from '../../support/probes.ts'
 

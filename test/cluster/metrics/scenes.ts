@@ -1,6 +1,6 @@
 /** The recordings of the lab, with what only a privileged agent of today sends. */
 
-import { chooseSource } from '../../../lib/cluster/collect/choose-source.ts'
+import { chooseSource } from '../../../lib/cluster/collect/survey.ts'
 import { renderStatusMetrics } from '../../../lib/cluster/commands/status/output/data.ts'
 import { makeStatus } from '../../../lib/cluster/commands/status/output/status.ts'
 import { undescribed } from '../../../lib/cluster/site/file/directors.ts'

@@ -25,7 +25,7 @@ import { followConnections } from '../../../lib/cluster/balancers/ipvs/traffic.t
 import { check } from '../../../lib/cluster/checks/lvs-cluster.ts'
 import { loadOccurrences } from '../../../lib/cluster/collect/occurrences.ts'
 import { findReplicas } from '../../../lib/cluster/collect/replicas.ts'
-import { timeSlowServers } from '../../../lib/cluster/collect/slow-servers.ts'
+import { timeSlowServers } from '../../../lib/cluster/collect/run-plan.ts'
 import { Survey } from '../../../lib/cluster/collect/survey.ts'
 import { callAgent } from '../../../lib/cluster/collect/transport.ts'
 import { readCluster } from '../../../lib/cluster/site/file/read-cluster.ts'

@@ -22,7 +22,7 @@ import { parseTable } from '../../../lib/checks/parsers/ipvs/parse-table.ts'
 import { removePasted } from '../../../lib/checks/parsers/ipvs/pasted.ts'
 import { isRulesFile, isScript, parseRulesFile } from '../../../lib/checks/parsers/ipvs/rules-file.ts'
 import { findSecret } from '../../../lib/checks/vip-service/http/gather/secret-line.ts'
-import { compareDirectors } from '../../../lib/cluster/collect/compare-directors.ts'
+import { compareDirectors } from '../../../lib/cluster/collect/configuration.ts'
 import { findRights } from '../../../lib/cluster/commands/door/fixed-commands.ts'
 import { parseRequest } from '../../../lib/cluster/commands/door/reader.ts'
 import { readSite } from '../../../lib/cluster/site/file/read-site.ts'
@@ -76,7 +76,7 @@ const moreArguments: Readonly<Record<string, readonly unknown[]>> = {
 const parserFiles = [
   'lib/{checks,cluster}/{parsers,balancers,core}/**/*.ts',
   'lib/plugin/{result,text}/*.ts',
-  'lib/plugin/options/extra-opts/ini.ts',
+  'lib/plugin/options/extra-opts/section.ts',
 ]
 
 /** It parses words, not a text. The targets of the checks cover the parser of options. */

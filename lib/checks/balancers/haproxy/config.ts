@@ -16,7 +16,6 @@ import type { Pool } from '../tree.ts'
 import { addAccess, listCertificateFiles, readCertificateList } from './access.ts'
 import { type Follow, followChains } from './chains.ts'
 import type { Bind } from './conditions.ts'
-import { readHttpCheck } from './http-check.ts'
 import { readRequestLog } from './log-format.ts'
 import {
   findValue,
@@ -28,7 +27,6 @@ import {
   select,
   usesEnvironment,
 } from './sections.ts'
-import { readInterval, readTimeouts, type Timeouts, timeToNotice } from './timing.ts'
 import {
   answersAll,
   type Detours,
@@ -313,4 +311,62 @@ function listCertificates(
   )
   const bases: Line[] = global.filter(([key]) => key === 'crt-base')
   return [...new Set([...named, ...listed])].flatMap(path => listNeeds(['crt', path], bases))
+}
+
+/** Reads the request of `option httpchk` (configuration.txt of HAProxy, chapter 4.2). */
+
+/** undefined unless the agent can send the same request, and that changes nothing on a server. */
+function readHttpCheck(lines: readonly Line[]): CheckRequest | undefined {
+  const option: Line | undefined = select(lines, 'option', 'httpchk').at(-1)
+  const [send = [], ...more] = select(lines, 'http-check', 'send')
+  const hasOwnConnection: boolean = select(lines, 'http-check', 'connect').some(({ length }) => length > 0)
+  if (option === undefined || more.length > 0 || hasOwnConnection) return undefined
+  const [usualMethod = 'OPTIONS', usualPath = '/', rest = 'HTTP/1.0', usualHost] =
+    option.length === 1 ? [undefined, ...option] : option
+  // Old files append headers to the version. splitLine() has removed the backslashes of their \r\n.
+  const [, version, appendedHost] =
+    /^HTTP\/(1\.[01])(?:rnHost: ?([\w.-]+))?$/i.exec(findValue(send, 'ver') ?? rest) ?? []
+  const headers: Line[] = send.flatMap((word, at) => (word === 'hdr' ? [send.slice(at + 1, at + 3)] : []))
+  const method: string = findValue(send, 'meth') ?? usualMethod
+  const path: string = findValue(send, 'uri') ?? usualPath
+  const host: string | undefined = headers[0]?.[1] ?? appendedHost ?? usualHost
+  const isPlain: boolean =
+    /^(?:GET|HEAD|OPTIONS)$/.test(method) &&
+    /^\/[!-#%-~]*$/.test(path) &&
+    /^[\w.:-]{0,100}$/.test(host ?? '') &&
+    headers.every(([name]) => name?.toLowerCase() === 'host') &&
+    !send.some(word => /^(?:uri-lf|body)/.test(word))
+  return isPlain && (version === '1.0' || version === '1.1') ? { method, path, version, host } : undefined
+}
+
+/** The times of the health checks of HAProxy (configuration.txt of HAProxy: `inter`, `fall` and `timeout check`). */
+
+/** In seconds. */
+type Timeouts = Readonly<Record<'connect' | 'check', number | undefined>>
+
+function readTimeouts(lines: readonly Line[]): Timeouts {
+  const read = (name: string): number | undefined => readSeconds(select(lines, 'timeout', name).at(-1)?.[0])
+  return { connect: read('connect'), check: read('check') }
+}
+
+/** The seconds between two health checks. @param options those of a server */
+function readInterval(options: Line): number {
+  return readSeconds(findValue(options, 'inter')) ?? 2
+}
+
+/** The longest time in seconds until HAProxy gives up a server whose host is silent. Infinity without a health check of its own. */
+function timeToNotice(options: Line, { connect, check }: Timeouts): number {
+  if (options.lastIndexOf('check') <= options.lastIndexOf('no-check')) return Infinity
+  const interval: number = readInterval(options)
+  const afterFailure: number = readSeconds(findValue(options, 'fastinter')) ?? interval
+  const failures: number = Number(findValue(options, 'fall')) || 3
+  const timeout: number = check && connect ? Math.min(interval, connect) : interval
+  return Math.ceil(interval + timeout + (failures - 1) * (afterFailure + timeout))
+}
+
+/** Without a unit, a time is in milliseconds. */
+function readSeconds(time: string = ''): number | undefined {
+  const [, number, unit = 'ms'] = /^(\d{1,9})(us|ms|s|m|h|d)?$/.exec(time) ?? []
+  const factor: number = { us: 1e-6, s: 1, m: 60, h: 3_600, d: 86_400 }[unit] ?? 1e-3
+  return number === undefined ? undefined : Number(number) * factor
 }

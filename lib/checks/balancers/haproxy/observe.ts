@@ -1,11 +1,13 @@
 /** Finds the state of each server of HAProxy. The first source that shows it counts: the statistics, the log, a connection. */
 
 import { type Deadline, withinSeconds } from '@lvs/plugin'
-import { fix, type Hint } from '#core/action.ts'
+import { fix, type Hint, inspect } from '#core/action.ts'
 import { isOfLoopback } from '#core/address.ts'
 import { parseEndpoint } from '#core/endpoint.ts'
+import { limits } from '#core/limits.ts'
 import { advisePermissions } from '#probe/files/grant-access.ts'
 import { noteGap } from '#probe/gaps.ts'
+import { readUnitLog, type UnitLine } from '#probe/host/unit-log.ts'
 import { type Failure, failure } from '#probe/outcome.ts'
 import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
@@ -14,9 +16,12 @@ import { askPatroni } from '../proxy/patroni.ts'
 import { joinPortGroups, type PortGroup } from '../proxy/port-groups.ts'
 import type {
   ConfiguredPool,
+  ListedServer,
   PortsRequest,
   PortsTraffic,
   ProxyConfig,
+  RunningProxy,
+  Usage,
   Watched,
   WatchRequest,
 } from '../proxy/proxy.ts'
@@ -25,11 +30,17 @@ import { failRoleless } from '../proxy/roles.ts'
 import { reportSource, type SourceReport } from '../source.ts'
 import { joinTraffic } from '../traffic/join.ts'
 import { listPoolNames } from '../tree.ts'
-import { applyStates, type Reported } from './apply-states.ts'
+import { applyStates, firstCheckSeconds, type Reported } from './apply-states.ts'
 import { askAsClient } from './ask-as-client.ts'
-import { compareLimits, isBusy } from './limits.ts'
-import { readLoggedStates } from './logged-states.ts'
-import { type HaproxyState, parseStatistics } from './state.ts'
+import { logFiles } from './log.ts'
+import { parseRequestLine } from './log-format.ts'
+import {
+  type HaproxyState,
+  parseStateLine,
+  parseStatistics,
+  type ServerState,
+  type StateChange,
+} from './state.ts'
 import { addTraffic, followLogAlone, followStatistics } from './traffic.ts'
 
 /** Each busy proxy has a queue for a moment. */
@@ -181,4 +192,146 @@ async function readStatistics(
       refusal ??= probes.door ? text : { ...text, hint: advisePermissions() }
   }
   return { refusal, problem: refusal ?? problem }
+}
+
+/** Finds the limits of connections that HAProxy has reached, or nearly. A single reading may show a short burst. */
+
+const nearly: number = 0.9
+/** A smaller maxconn of a server is meant to be reached: it only lets so many requests work at once. */
+const smallestLimit: number = 30
+
+function isBusy(state: HaproxyState): boolean {
+  return listTight(state).length > 0 || state.pools.values().some(({ queued }) => queued)
+}
+
+export function compareLimits(
+  first: HaproxyState,
+  second: HaproxyState,
+): Pick<Watched, 'full' | 'nearlyFull'> {
+  const earlier = new Map(listTight(first).map(each => [`${each.scope} ${each.name}`, each]))
+  const full = new Map<string, number>()
+  const nearlyFull: Usage[] = []
+  for (const each of listTight(second)) {
+    const before: Usage | undefined = earlier.get(`${each.scope} ${each.name}`)
+    if (before === undefined) continue
+    const isFull: boolean = [before, each].every(({ used, limit }) => used >= limit)
+    // A pool is only full if it has a queue.
+    if (isFull && each.scope !== 'pool') full.set(each.name, each.limit)
+    else nearlyFull.push(each)
+  }
+  return { full, nearlyFull }
+}
+
+function listTight({ usage, pools }: HaproxyState): Usage[] {
+  const ofPools = [...pools].flatMap(([name, { servers }]): Usage | [] => {
+    const able = [...servers.values()].filter(({ status }) => ['up', 'changing', 'no check'].includes(status))
+    const chosen = able.some(({ isBackup }) => !isBackup) ? able.filter(({ isBackup }) => !isBackup) : able
+    if (chosen.length === 0 || chosen.some(({ limit = 0 }) => limit < smallestLimit)) return []
+    const add = (key: 'connections' | 'limit'): number =>
+      chosen.reduce((sum, each) => sum + (each[key] ?? 0), 0)
+    return { scope: 'pool', name, used: add('connections'), limit: add('limit') }
+  })
+  return [...usage, ...ofPools].filter(({ used, limit }) => used >= nearly * limit)
+}
+
+/** The state of each server according to the log, for a HAProxy without statistics. */
+
+/** A server begins as up, and HAProxy logs each change. So only a log that reaches back to its start shows that a silent one is in use. */
+async function readLoggedStates(
+  { proxy, config, pools }: WatchRequest,
+  refusal: Failure | undefined,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<ConfiguredPool[]> {
+  if (!pools.some(({ servers }) => servers.length > 0)) return [...pools]
+  const journal: UnitLine[] =
+    proxy.unit === undefined ? [] : await readUnitLog(proxy.unit, true, probes, deadline)
+  const isPrinted: boolean = !config.isQuiet && proxy.words.some(each => each === '-Ws' || each === '-db')
+  const { lines, isComplete } =
+    journal.length > 0 && isPrinted
+      ? selectSinceStart(journal, proxy)
+      : { lines: await readLogFile(proxy, probes), isComplete: false }
+  const now: number = deadline.today()
+  const changes = new Map<string, ServerState>()
+  for (const { text, time } of lines.toReversed()) {
+    const change: StateChange | undefined = parseStateLine(text)
+    const seconds = time && Math.max(0, Math.round((now - time) / 1000))
+    if (change === undefined) continue
+    // During a switchover, the log does not show that the old leader has begun to fail.
+    const isNew: boolean =
+      change.state.status === 'up' && seconds !== undefined && seconds < firstCheckSeconds
+    const key: string = `${change.pool}/${change.name}`
+    // A drained server may stop. The result of a health check does not end its drain.
+    if (changes.get(key)?.status === 'draining' && text.includes(' is DOWN, reason: Layer')) continue
+    changes.set(key, {
+      ...change.state,
+      seconds,
+      isFromLog: true,
+      ...(isNew && { status: 'changing' }),
+    })
+  }
+  const asked = new Set(lines.map(({ text }) => parseRequestLine(text)?.pool))
+  const age: number = (now - proxy.loaded) / 1000
+  const assumeState = ({ inUse, link: { checkSeconds } }: ListedServer): ServerState | undefined => {
+    if (!isComplete || inUse === 'no') return undefined
+    if (checkSeconds === undefined) return { status: 'no check' }
+    return { status: age > firstCheckSeconds + checkSeconds ? 'up' : 'changing' }
+  }
+  const found = pools.map(pool => {
+    const pairs = pool.servers.map(server => ({
+      server,
+      state: changes.get(`${pool.name}/${server.name}`) ?? assumeState(server),
+    }))
+    const applied: ConfiguredPool = applyStates(pool, pairs, age)
+    // A log may lack the requests, and the time of a change.
+    return {
+      ...applied,
+      hadServer: applied.hadServer || undefined,
+      hadClient: asked.has(pool.name) || undefined,
+    }
+  })
+  if (found.some(({ servers }) => servers.some(({ inUse }) => inUse === 'unknown'))) {
+    const isClosed: boolean = proxy.unit !== undefined && journal.length === 0 && probes.door === undefined
+    const hint =
+      refusal?.hint ??
+      (isClosed ? advisePermissions() : [inspect('Give it a stats socket', 'lvs-checks docs back-ends')])
+    const text: string = 'this user gets neither its statistics, nor its log since its start'
+    noteGap('the health checks of HAProxy', failure('denied', text, hint), probes)
+  }
+  return found
+}
+
+interface LogLine {
+  readonly text: string
+  readonly time?: number
+}
+
+function selectSinceStart(
+  journal: readonly UnitLine[],
+  proxy: RunningProxy,
+): { readonly lines: readonly LogLine[]; readonly isComplete: boolean } {
+  // The workers of 1.8 may print nothing.
+  const starts = journal.filter(({ text }) => /new worker/i.test(text))
+  const isOnTime: boolean = starts.some(({ time }) => Math.abs(time - proxy.loaded) < 5_000)
+  // After a step of the clock, only the process id shows the start.
+  const start = starts[0]?.text.includes(`(${proxy.worker})`) ? starts[0] : undefined
+  const loaded: number = isOnTime ? proxy.loaded : (start?.time ?? proxy.loaded)
+  const since: number = Math.max(loaded - 100, journal.find(({ isLoss }) => isLoss)?.time ?? 0)
+  // HAProxy resolves the names before it starts its worker.
+  const previous: number = starts.find(({ time }) => time < loaded - 5_000)?.time ?? 0
+  const isOwn = ({ text, time }: UnitLine): boolean =>
+    time >= since || (time > previous && time > loaded - 60_000 && text.includes('could not resolve'))
+  return { lines: journal.filter(isOwn), isComplete: since < loaded && (isOnTime || start !== undefined) }
+}
+
+/** The last lines of this worker, newest first. A state needs no time, so any template of syslog will do. */
+async function readLogFile({ worker }: RunningProxy, probes: Probes): Promise<LogLine[]> {
+  for (const path of logFiles) {
+    const end = await probes.readFileEnd(path, limits.proxyLog)
+    // Without a log, the states stay unknown, and the agent connects to the servers itself.
+    const lines = end.ok ? end.value.bytes.toString('latin1').split('\n') : []
+    const own = lines.flatMap(line => line.split(` haproxy[${worker}]: `, 2)[1] ?? [])
+    if (own.length > 0) return own.toReversed().map(text => ({ text }))
+  }
+  return []
 }

@@ -1,21 +1,24 @@
-import { count, joinWords, plural, say } from '@lvs/plugin/text'
+import { count, joinWords, plural, quoteWord, say } from '@lvs/plugin/text'
 import { forecast } from '#advice/forecast.ts'
-import { setSysctls } from '#advice/lasting.ts'
-import { fix, inspect } from '#core/action.ts'
+import { allowAbsent } from '#advice/kernel.ts'
+import { commandToStart, setSysctls } from '#advice/lasting.ts'
+import { type Action, fix, inspect, runCommand } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
+import { describeAge } from '#core/days.ts'
 import { joinAlike } from '#core/finding.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { sumOf } from '#core/lists.ts'
 import { thisHost } from '#core/phrase.ts'
-import { listPorts, namePorts } from '#core/service.ts'
+import { listPorts, namePorts, type ServicePort } from '#core/service.ts'
 import type { Finding, RuleId } from '#findings.ts'
 import { isWildcard, type Socket } from '#parsers/host/socket.ts'
+import type { Unit } from '#probe/host/idle-units.ts'
+import type { ListeningProgram } from '#probe/host/listeners.ts'
 import { hintToRead } from '#shared/packet-filter/facts.ts'
 import { type LocalFacts, type SocketFacts, type Target, waitingSeconds } from '../facts.ts'
 import type { PathFacts } from '../path/facts.ts'
 import { aboutTargets, impactOf } from '../words.ts'
 import { type Listening, socketPlaceOf } from './listening.ts'
-import { explainClosed, nameProgram, programOf } from './program.ts'
 import { report } from './rules.ts'
 
 /** Closed ports at addresses that this host has: it refuses the clients. */
@@ -143,4 +146,85 @@ export function joinServices(problems: readonly Finding[]): Finding[] {
   const ofService: readonly RuleId[] = ['service-down', 'service-not-on-vip', 'drained']
   const keyOf = ({ rule }: Finding) => ofService.find(each => each === rule)
   return joinAlike(problems, keyOf, number => `the same for ${count(number, 'more VIP')}`)
+}
+
+/** The program that has all of these ports. */
+function programOf(
+  ports: readonly ServicePort[],
+  { programs = [] }: SocketFacts,
+): ListeningProgram | undefined {
+  const [first, ...others] = ports.map(({ protocol, port }) =>
+    programs.find(each => protocol === 'TCP' && each.port === port),
+  )
+  return others.every(each => nameProgram(each) === nameProgram(first)) ? first : undefined
+}
+
+function nameProgram(program: ListeningProgram | undefined): string {
+  return program?.unit ?? program?.name ?? 'the service'
+}
+
+/** Why these ports are closed, if a unit shows that, and what to do. */
+function explainClosed(
+  ports: readonly ServicePort[],
+  { units = [], absentVips = [] }: SocketFacts,
+  vips: readonly string[],
+): { readonly unit?: string; readonly error?: string; readonly reason: string; readonly actions: Action[] } {
+  const own = units.find(each => ports.some(({ port }) => each.ports.includes(port)))
+  const blocked = absentVips.find(each => ports.some(({ port }) => each.ports.includes(port)))
+  // The error of a unit is the better evidence.
+  if (blocked !== undefined && own?.error === undefined) {
+    const { program, vips: absent } = blocked
+    const reason: string = `: ${program} cannot bind ${joinWords(absent, 3)} without ip_nonlocal_bind`
+    return { unit: own?.unit, reason, actions: [allowAbsent(absent, own && formatRestartCommand(own))] }
+  }
+  if (own !== undefined) {
+    const { unit, error } = own
+    const reason = `: ${describeUnit(own)}${error ? ` (${error})` : ''}`
+    return { unit, error, reason, actions: adviseUnit(own, vips) }
+  }
+  const failed = units.flatMap(({ unit, state }) => (state === 'failed' ? unit : []))
+  const find =
+    failed.length === 0
+      ? inspect('Check whether it has failed', 'systemctl --failed')
+      : inspect(`Check whether it is one of the failed units (${joinWords(failed, 3)})`, 'systemctl --failed')
+  return { reason: '', actions: [fix('Start the service, or add this port to its settings'), find] }
+}
+
+function describeUnit({ unit, state, seconds }: Unit): string {
+  const ago = seconds === undefined ? undefined : `${describeAge(seconds)} ago`
+  const endings: Record<Unit['state'], string> = {
+    failed: ago === undefined ? 'has failed' : `failed ${ago}`,
+    restarting: 'has failed, and waits for its restart',
+    stopped: ago === undefined ? 'was stopped' : `was stopped ${ago}`,
+    masked: 'is masked',
+    disabled: 'is not running, and is not enabled',
+    'not started': 'is not running',
+  }
+  return `${unit} ${endings[state]}`
+}
+
+function formatRestartCommand({ unit, state, isDisabled }: Unit): string {
+  const start = commandToStart(
+    unit,
+    state === 'masked' || state === 'disabled' ? state : isDisabled && 'disabled',
+  )
+  // After several failures, systemd refuses to start a unit.
+  return state === 'failed' || state === 'restarting'
+    ? `systemctl reset-failed ${quoteWord(unit)}; ${start}`
+    : start
+}
+
+function adviseUnit(own: Unit, vips: readonly string[]): Action[] {
+  const { unit, state, error = '' } = own
+  const again: string = formatRestartCommand(own)
+  if (state !== 'failed' && state !== 'restarting') return [runCommand(again)]
+  const words: string[] = error.split(/[^\w.:]+/)
+  const absent = /cannot assign requested address/i.test(error)
+    ? vips.filter(vip => words.some(word => word === vip || word.replace(/:\d+$/, '') === vip))
+    : []
+  if (absent.length > 0) return [allowAbsent(absent, again)]
+  return [
+    inspect('Read why it has failed', `journalctl -n 30 -u ${quoteWord(unit)}`),
+    fix('Fix that, then start it', again),
+  ]
 }

@@ -1,15 +1,22 @@
 import type { Deadline } from '@lvs/plugin'
 import { joinWords, quote } from '@lvs/plugin/text'
+import { fix } from '#core/action.ts'
+import { unique } from '#core/lists.ts'
+import { parseVariant, type Variant } from '#parsers/firewall/iptables-variant.ts'
+import { parseIptablesSave } from '#parsers/firewall/parse-iptables.ts'
+import { type NftReading, parseNftRuleset } from '#parsers/firewall/parse-nft.ts'
 import { dropUnread, hasQueues, parseQueues } from '#parsers/firewall/queues.ts'
 import type { Ruleset } from '#parsers/firewall/ruleset.ts'
+import { parseCounters6 } from '#parsers/host/counters.ts'
+import { formats } from '#parsers/host/formats.ts'
 import { type Failure, failure, type Outcome, success, valueIfOk } from '../outcome.ts'
-import { type FirewallProbes, inspectOutput } from './filter-program.ts'
+import type { Probes } from '../probes.ts'
+import { askFilterProgram, type FirewallProbes, inspectOutput } from './filter-program.ts'
 import type { FirewallReading } from './firewall-reading.ts'
 import { adviseInstall } from './install-command.ts'
-import { readIpsecPolicies } from './ipsec.ts'
-import { readIptables, type Save, tableOf } from './iptables.ts'
 import { readModules } from './modules.ts'
-import { completeNft, type Listing, listNft } from './nft.ts'
+import { runPrivileged } from './privileged.ts'
+import { readKernelFile, understandOutput } from './sources.ts'
 import { readTextFile } from './text-file.ts'
 import { readTcFilters } from './traffic-control.ts'
 
@@ -101,4 +108,218 @@ async function judgeQueues(ruleset: Ruleset, probes: FirewallProbes): Promise<Ru
 /** A kernel without a list of modules may have nftables built in. */
 async function mayHaveNftables(probes: FirewallProbes): Promise<boolean> {
   return (await readModules(probes))?.has('nf_tables') ?? true
+}
+
+/** The policies of IPsec, as rules of a packet filter. Most hosts have never dropped a packet because of one, and need no program. */
+async function readIpsecPolicies(
+  probes: Pick<Probes, 'command' | 'findProgram' | 'readFile' | 'thisHost' | 'noteGap'>,
+  deadline: Deadline,
+): Promise<Ruleset> {
+  const drops = await readKernelFile('/proc/net/xfrm_stat', 65_536, formats.ipsecDrops, probes)
+  if (!drops.ok || [...parseCounters6(drops.value).values()].every(value => value === 0)) return []
+  const answer = await runPrivileged('ip', ['xfrm', 'policy'], probes, deadline)
+  const policies = understandOutput(['ip', 'xfrm', 'policy'], answer, formats.ipsecPolicies, probes)
+  if (!policies.ok) return []
+  const { parseIpsecPolicies } = await import('#parsers/firewall/parse-ipsec.ts')
+  const counted = await runPrivileged('ip', ['xfrm', 'state', 'count'], probes, deadline)
+  const keys = understandOutput(['ip', 'xfrm', 'state', 'count'], counted, formats.ipsecKeys, probes)
+  return parseIpsecPolicies(policies.value, !(keys.ok && /SAD count 0\b/.test(keys.value)))
+}
+
+/** What one call of nft has printed. */
+interface Listing extends NftReading {
+  readonly command: string
+  readonly isWhole: boolean
+}
+
+/** With more tables of its own, the check asks nft for all rules at once. */
+const tableLimit = 4
+
+/**
+ * nft needs 6 KB of memory for each rule that it prints, ten times as much as iptables-save. So on a host with rules of iptables,
+ * this lists only the chains. A sudoers file may allow nothing but the whole ruleset, so the check falls back to that.
+ */
+async function listNft(probes: FirewallProbes, deadline: Deadline): Promise<Outcome<Listing>> {
+  const chains = await askNft('chains', probes, deadline)
+  const isEnough = chains.ok
+    ? chains.value.foreign.length > 0 || chains.value.hooked.length === 0
+    : chains.kind === 'timeout'
+  return isEnough ? chains : askNft('ruleset', probes, deadline)
+}
+
+/**
+ * The listings with the rules that iptables-save has not shown.
+ * @param shown chains such as `ip filter INPUT`
+ */
+async function completeNft(
+  first: Listing,
+  shown: ReadonlySet<string>,
+  probes: FirewallProbes,
+  deadline: Deadline,
+): Promise<Outcome<readonly Listing[]>> {
+  if (first.isWhole) return success([first])
+  const unread = first.hooked.filter(({ table, name }) => !shown.has(`${table} ${name}`))
+  const tables = unique(unread.map(({ table }) => table))
+  if (tables.length === 0) return success([first])
+  // nft joins its arguments to a script, so a name with other characters could be a command.
+  if (tables.length <= tableLimit && tables.every(table => /^\w+ [a-z][\w-]*$/i.test(table))) {
+    const answers = await Promise.all(tables.map(table => askNft(`table ${table}`, probes, deadline)))
+    if (answers.every(each => each.ok)) return success(answers.map(({ value }) => value))
+  }
+  const whole = await askNft('ruleset', probes, deadline)
+  return whole.ok ? success([whole.value]) : whole
+}
+
+async function askNft(
+  subject: string,
+  probes: FirewallProbes,
+  deadline: Deadline,
+): Promise<Outcome<Listing>> {
+  const words = ['nft', '-j', 'list', ...subject.split(' ')]
+  const read = await askFilterProgram(words, parseNftRuleset, probes, deadline)
+  if (!read.ok) return read
+  return success({ ...read.value, command: words.join(' '), isWhole: subject === 'ruleset' })
+}
+
+/** What one of the programs `iptables-save`, `iptables-legacy-save` and `iptables-nft-save` has printed. */
+interface Save {
+  readonly command: string
+  /** Undefined if the usual program does not show it. */
+  readonly variant: Variant | undefined
+  readonly ruleset: Ruleset
+  /** It has skipped chains that only nft can show. */
+  readonly hasSkipped: boolean
+  /** It has warned that the kernel has tables of the legacy variant too. */
+  readonly seesLegacy: boolean
+}
+
+interface IptablesReading {
+  readonly saves: readonly Save[]
+  /** Why the rules of a variant are missing. */
+  readonly gaps: readonly Failure[]
+}
+
+/**
+ * The rules of both variants of iptables, each once. The usual program is one of them. The other one has a name of its own.
+ * @param needsNft the kernel may have rules of iptables-nft
+ */
+async function readIptables(
+  family: 4 | 6,
+  needsNft: boolean,
+  probes: FirewallProbes,
+  deadline: Deadline,
+): Promise<Outcome<IptablesReading>> {
+  const program = family === 4 ? 'iptables' : 'ip6tables'
+  const tables = await listLegacyTables(family, probes)
+  if (!needsNft && tables?.length === 0) return success({ saves: [], gaps: [] })
+  const first = await askSave(`${program}-save`, program, family, probes, deadline)
+  if (!first.ok && first.kind !== 'missing') return first
+  // Each variant would show the legacy rules, or warn about them.
+  if (!needsNft && tables === undefined && first.ok && isEmpty(first.value))
+    return success({ saves: [first.value], gaps: [] })
+  const usual = first.ok ? await addVariant(first.value, program, probes, deadline) : undefined
+  const hasLegacy = usual?.seesLegacy === true || (tables?.length ?? 0) > 0
+  const needsLegacy = hasLegacy || (tables === undefined && usual?.variant === undefined)
+  const needed: Variant[] = [
+    ...(needsNft ? ['nft' as const] : []),
+    ...(needsLegacy ? ['legacy' as const] : []),
+  ]
+  const saves: Save[] = usual?.variant === undefined ? [] : [usual]
+  const failures = new Map<Variant, Failure>()
+  for (const variant of needed.filter(each => each !== usual?.variant)) {
+    const name = `${program}-${variant}`
+    // Without the usual program, the legacy variant needs no name of its own.
+    const changer = usual === undefined && variant === 'legacy' ? program : name
+    const named = await askSave(`${name}-save`, changer, family, probes, deadline)
+    if (named.ok) saves.push({ ...named.value, variant })
+    else failures.set(variant, named)
+  }
+  // A host without the named programs has only one variant.
+  const [unread] = failures.keys()
+  if (usual !== undefined && unread !== undefined && !saves.some(each => hasSameRules(each, usual))) {
+    saves.push({ ...usual, variant: unread })
+    if (failures.get(unread)?.kind === 'missing') failures.delete(unread)
+  }
+  const gaps = [...failures.values()].filter(({ kind }) => kind !== 'missing')
+  return success({ saves, gaps: [...gaps, ...(hasLegacy ? findLegacyGap(program, tables, saves) : [])] })
+}
+
+function isEmpty({ ruleset, seesLegacy, hasSkipped }: Save): boolean {
+  return ruleset.length === 0 && !seesLegacy && !hasSkipped
+}
+
+/** Undefined if this user may not read their names. */
+async function listLegacyTables(
+  family: 4 | 6,
+  probes: FirewallProbes,
+): Promise<readonly string[] | undefined> {
+  const names = await readTextFile(`/proc/net/ip${family === 4 ? '' : 6}_tables_names`, 4_096, probes)
+  if (names.ok) return names.value.match(/\S+/g) ?? []
+  return names.kind === 'missing' ? [] : undefined
+}
+
+/** @param program the one that changes these rules */
+function askSave(
+  command: string,
+  program: string,
+  family: 4 | 6,
+  probes: FirewallProbes,
+  deadline: Deadline,
+): Promise<Outcome<Save>> {
+  const parse = (stdout: string, stderr: string): Save | undefined => {
+    const ruleset = parseIptablesSave(stdout, family, program)
+    const has = (warning: RegExp) => warning.test(stderr) || warning.test(stdout)
+    const seesLegacy = has(/^# Warning: \S{1,20} tables present/m)
+    const hasSkipped = has(/^# Table .{0,300}incompatible/m)
+    const variant =
+      seesLegacy || hasSkipped ? 'nft' : parseVariant(/^# Generated by .*/m.exec(stdout)?.[0] ?? '')
+    return ruleset && { command, variant, ruleset, hasSkipped, seesLegacy }
+  }
+  return askFilterProgram([command], parse, probes, deadline)
+}
+
+/** Up to 1.8.7, the output does not name the variant. An empty one never does. Every user may ask for the version. */
+async function addVariant(
+  save: Save,
+  program: string,
+  probes: FirewallProbes,
+  deadline: Deadline,
+): Promise<Save> {
+  let { variant } = save
+  for (const asked of [save.command, program]) {
+    if (variant !== undefined) break
+    const version = await probes.command(asked, ['--version'], deadline)
+    variant = version.ok ? parseVariant(version.value.stdout.split('\n', 1).join()) : undefined
+  }
+  return { ...save, variant }
+}
+
+function hasSameRules(one: Save, other: Save): boolean {
+  const format = ({ ruleset }: Save) =>
+    JSON.stringify(ruleset.map(each => ({ ...each, table: tableOf(each) })))
+  return one === other || format(one) === format(other)
+}
+
+/** `filter` */
+function tableOf({ table }: Ruleset[number]): string {
+  return table.split(' ')[1] ?? ''
+}
+
+function findLegacyGap(
+  program: string,
+  tables: readonly string[] | undefined,
+  saves: readonly Save[],
+): Failure[] {
+  const save = saves.find(({ variant }) => variant === 'legacy')
+  if (save === undefined) {
+    const text = `the kernel has tables of ${program}-legacy, but ${program}-legacy-save is not installed`
+    return [
+      failure('missing', text, [
+        fix('Install the legacy variant of iptables, or move its rules to nftables'),
+      ]),
+    ]
+  }
+  const lost = tables?.filter(table => !save.ruleset.some(chain => tableOf(chain) === table)) ?? []
+  const text = `${save.command} does not show these tables of the kernel: ${joinWords(lost.map(each => quote(each)))}`
+  return lost.length === 0 ? [] : [failure('malformed', text, inspectOutput(save.command))]
 }

@@ -7,6 +7,7 @@ import type { ConfigFiles } from '#parsers/keepalived/sources.ts'
 import type { Storing } from '../files/stored-file.ts'
 import { failure, type Outcome, success, valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
+import { installedPrograms } from '../programs/keepalived-version.ts'
 import { readShared } from '../share.ts'
 import { matchContainerFile } from './container.ts'
 import { findKeepalived, type KeepalivedReading } from './keepalived.ts'
@@ -17,9 +18,8 @@ import { type ConfigRequest, loadKeepalivedState, saveKeepalivedState } from './
 import { asContained, relate } from './keepalived-owner.ts'
 import type { Names } from './keepalived-pid-files.ts'
 import type { Keepalived } from './keepalived-process.ts'
-import { listPrograms } from './keepalived-programs.ts'
 import { readServiceOptions, type ServiceOptions, startsAtBoot } from './keepalived-service.ts'
-import { isSameFile, isStartedByRoot } from './processes.ts'
+import { isSameFile, isStartedByRoot, readCommandLine } from './processes.ts'
 
 type NeededProbes = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
 type ProbesWithState = NeededProbes & Storing
@@ -287,4 +287,18 @@ export async function findConfigAtBoot(path: string, probes: NeededProbes): Prom
   const file = service.config ?? (await findDefaultConfig(probes))
   const about = await probes.describeFile(file)
   return about.ok && about.value.size > 0 && !(await isSameFile(path, file, probes)) ? file : undefined
+}
+
+/**
+ * The paths that may lead to the program of a running keepalived. Only root may follow the link in /proc. It is also right
+ * after an upgrade without a restart. The programs of this host say nothing about a container.
+ */
+async function listPrograms(
+  { parent: { pid }, contained, root }: Keepalived,
+  probes: Pick<Probes, 'readFile'>,
+): Promise<readonly string[]> {
+  const link = `/proc/${pid}/exe`
+  if (contained) return [link, ...(root === undefined ? [] : installedPrograms.map(path => root + path))]
+  const [called = ''] = await readCommandLine(pid, probes)
+  return [link, ...(called.startsWith('/') ? [called] : installedPrograms)]
 }

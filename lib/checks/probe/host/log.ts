@@ -1,3 +1,4 @@
+import { basename, dirname, join } from 'node:path'
 import type { Deadline } from '@lvs/plugin'
 import { quote } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
@@ -8,15 +9,16 @@ import type { Gap, LogLine, LogReading, Unread } from '#parsers/log/event.ts'
 import { findLoss } from '#parsers/log/lost-lines.ts'
 import { hasSeveralHosts, selectOwnHost } from '#parsers/log/own-host.ts'
 import { selectOwnLines } from '#parsers/log/own-lines.ts'
+import { parseDmesg } from '#parsers/log/parse-text.ts'
 import { findLastStart } from '#parsers/log/reloads.ts'
+import { advisePermissions } from '../files/grant-access.ts'
 import { type Failure, failure, type Outcome, success, valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
-import { readDmesg } from './dmesg.ts'
 import { type JournalEnd, readJournal } from './journal.ts'
-import { addChildren } from './log-children.ts'
 import { type LogFileEnd, readLogFile } from './log-file.ts'
 import { hasKeepalivedLines, type LogRequest } from './log-request.ts'
-import { readHostName } from './text-file.ts'
+import { readOutput } from './program-output.ts'
+import { listNames, readHostName } from './text-file.ts'
 
 export type LogProbes = Pick<
   Probes,
@@ -266,4 +268,57 @@ function clockOf({ since }: LogRequest, deadline: Deadline): LogClock {
   const now = deadline.today()
   const offsets = [now, since].map(time => -new Date(time).getTimezoneOffset())
   return { now, offsets: unique(offsets) }
+}
+
+/** The messages of the kernel. Every user may read them, unless kernel.dmesg_restrict is 1. */
+async function readDmesg(
+  clock: LogClock,
+  probes: Pick<Probes, 'command'>,
+  deadline: Deadline,
+): Promise<Outcome<readonly LogLine[]>> {
+  const answer = await probes.command('dmesg', ['--time-format', 'iso'], deadline)
+  if (!answer.ok) return answer
+  if (answer.value.exitCode !== 0 && /not permitted|denied/.test(answer.value.stderr)) {
+    return failure('denied', 'cannot run dmesg: permission denied', advisePermissions())
+  }
+  const output = readOutput('dmesg', answer.value)
+  return output.ok ? success(parseDmesg(output.value, clock)) : output
+}
+
+const child = /_(vrrp|check|bfd)(?=[_.]|$)/
+const children = { vrrp: 'vrrp', check: 'checkers', bfd: 'bfd' } as const
+const nameLimit = 5_000
+
+/** With --log-file, each process of keepalived writes its own file: the roles are in `keepalived_vrrp.log`. */
+async function addChildren(
+  parent: LogFileEnd,
+  read: (path: string) => Promise<Outcome<LogFileEnd>>,
+  probes: Pick<Probes, 'listFolder'>,
+): Promise<Outcome<LogFileEnd>> {
+  if (parent.lines.some(line => line.pid !== undefined || line.child !== undefined)) return success(parent)
+  const names = await listNames(dirname(parent.path), nameLimit, probes)
+  const files = [parent]
+  for (const name of names) {
+    const kind = child.exec(name)?.[1] as keyof typeof children | undefined
+    if (kind === undefined || name.replace(child, '') !== basename(parent.path)) continue
+    const file = await read(join(dirname(parent.path), name))
+    if (!file.ok) return file
+    files.push({ ...file.value, lines: file.value.lines.map(line => ({ ...line, child: children[kind] })) })
+  }
+  return success(files.length === 1 ? parent : joinFiles(parent, files))
+}
+
+function joinFiles(parent: LogFileEnd, files: readonly LogFileEnd[]): LogFileEnd {
+  const cuts = files.flatMap(({ cutAt }) => cutAt ?? [])
+  const gaps = files.flatMap(({ gap }) => gap ?? []).toSorted((one, other) => one.until - other.until)
+  return {
+    ...parent,
+    from: `${parent.from} and the files of its child processes`,
+    lines: files.flatMap(({ lines }) => lines).toSorted((one, other) => (one.time ?? 0) - (other.time ?? 0)),
+    completeSince: Math.max(...files.map(({ completeSince = 0 }) => completeSince)),
+    cutAt: cuts.length === 0 ? undefined : Math.max(...cuts),
+    gap: gaps.at(-1),
+    knowsKeepalived: files.some(({ knowsKeepalived }) => knowsKeepalived),
+    modified: Math.max(...files.map(({ modified }) => modified)),
+  }
 }

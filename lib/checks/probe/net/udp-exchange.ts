@@ -1,7 +1,9 @@
-import type { RemoteInfo } from 'node:dgram'
+import { createSocket, type RemoteInfo, type Socket } from 'node:dgram'
+import { once } from 'node:events'
 import { type Deadline, raceDeadline, remaining } from '@lvs/plugin'
 import { limitWaiting, type Timer } from '@lvs/plugin/runner'
 import { codeOf, formatCount } from '@lvs/plugin/text'
+import { familyOf } from '#core/address.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { countGarbage } from '../force-gc.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
@@ -10,7 +12,6 @@ import { tryEachAddress } from './resolve.ts'
 import { lastTryMs, silentSeconds } from './silence.ts'
 import { explainSocketError, inspectThisHost, noAnswer, noAnswerWithin } from './socket-error.ts'
 import type { Target } from './target.ts'
-import { openSocketPair, type SocketPair } from './udp-sockets.ts'
 
 /** A request as a client sends it: again and again, until an answer comes. */
 export interface ExchangeRequest {
@@ -229,4 +230,62 @@ function explainOwnError(error: Error, address: string, deadline: Deadline): Fai
     return { ...failure('denied', `this host cannot send the datagram (${code})`), code }
   if (failed.kind !== 'unreachable') return failed
   return { ...failed, code, hint: inspectThisHost(`ip route get ${address}`) }
+}
+
+/**
+ * Two sockets on one port. Linux reports ICMP errors only to a connected socket, but gives it only the datagrams of its peer.
+ * So a second socket gets those from other addresses.
+ */
+interface SocketPair extends Disposable {
+  readonly connected: Socket
+  readonly others: Socket
+  /** The kernel then drops the datagrams from other addresses. */
+  closeOthers(): void
+}
+
+/** Another program may take the port in the moment in which it is free. */
+const maxTries: number = 3
+
+/** Throws the error of the system if this host cannot send to the address. */
+async function openSocketPair(address: string, port: number, tries = 1): Promise<SocketPair> {
+  const type = `udp${familyOf(address)}` as const
+  const own: number = await findFreePort(type)
+  const connected: Socket = createSocket({ type, reuseAddr: true })
+  const others: Socket = createSocket({ type, reuseAddr: true })
+  const open = new Set<Socket>([connected, others])
+  const closeOnce = (socket: Socket): void => {
+    if (open.delete(socket)) socket.removeAllListeners().on('error', ignore).close()
+  }
+  const close = (): void => open.forEach(closeOnce)
+  try {
+    await Promise.all([connected, others].map(each => bind(each, own)))
+    const isConnected = once(connected, 'connect')
+    connected.connect(port, address)
+    await isConnected
+    others.on('error', ignore)
+    return { connected, others, closeOthers: () => closeOnce(others), [Symbol.dispose]: close }
+  } catch (error) {
+    close()
+    if (codeOf(error) !== 'EADDRINUSE' || tries === maxTries) throw error
+    return openSocketPair(address, port, tries + 1)
+  }
+}
+
+const ignore = (): undefined => undefined
+
+/** For a socket that can share its port, the kernel may choose the port of another pair. */
+async function findFreePort(type: 'udp4' | 'udp6'): Promise<number> {
+  const socket: Socket = createSocket(type)
+  try {
+    await bind(socket, 0)
+    return socket.address().port
+  } finally {
+    socket.close()
+  }
+}
+
+function bind(socket: Socket, port: number): Promise<unknown> {
+  const isBound = once(socket, 'listening')
+  socket.bind(port)
+  return isBound
 }

@@ -1,9 +1,17 @@
 import { type Deadline, withinSeconds } from '@lvs/plugin'
-import { quote } from '@lvs/plugin/text'
+import { quote, shorten } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
+import { parseNetwork } from '#core/address.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
-import { bytesOf } from '#core/subnet.ts'
-import { type DnsQuestion, identifyResponse, readResponse, writeQuery } from '#parsers/dns/message.ts'
+import { bytesOf, isInSubnet } from '#core/subnet.ts'
+import {
+  type DnsQuestion,
+  type DnsRecord,
+  type DnsResponse,
+  identifyResponse,
+  readResponse,
+  writeQuery,
+} from '#parsers/dns/message.ts'
 import { BoundedBytes } from '#probe/http/bounded-bytes.ts'
 import type { Target } from '#probe/net/target.ts'
 import { failure, type Outcome, success } from '#probe/outcome.ts'
@@ -12,8 +20,7 @@ import type { AskedService } from '../facts.ts'
 import { askService, notAsked } from '../gather.ts'
 import { withoutTls } from '../options.ts'
 import { findQuestion, readOptionalModel } from '../real-servers/gather.ts'
-import { compareRecords } from './compare.ts'
-import type { DnsAttempt, DnsFacts } from './facts.ts'
+import type { DnsAnswer, DnsAttempt, DnsFacts } from './facts.ts'
 import { queryName } from './option-types.ts'
 import { type DnsGiven, nameServerOf, needsRecords } from './options.ts'
 
@@ -157,4 +164,41 @@ function readAnswer({ question, options }: Query, message: Buffer, attempt: DnsA
   if (response === undefined)
     return { ...attempt, trouble: failure('malformed', 'the DNS response is damaged') }
   return { ...attempt, answer: compareRecords(response, question, options.answer) }
+}
+
+const maxShown: number = 3
+const maxShownLength: number = 100
+
+/** Compares the records with -a, and keeps only a few: a check may get hundreds of large answers. */
+export function compareRecords(
+  { records, ...response }: DnsResponse,
+  question: DnsQuestion,
+  expected: readonly string[],
+): DnsAnswer {
+  const own: DnsRecord[] = records.filter(({ type }) => type === question.type)
+  // Aliases only matter if they lead to nothing.
+  const relevant: readonly DnsRecord[] = own.length > 0 ? own : records
+  const other = own.find(each => !expected.some(text => hasData(each, text)))
+  return {
+    ...response,
+    shown: relevant.slice(0, maxShown).map(({ data }) => shorten(data, maxShownLength)),
+    records: relevant.length,
+    ...(own.length === 0 && records.length > 0 && question.type !== 'ANY' && { isOnlyAlias: true }),
+    found: expected.map(text => records.some(each => hasData(each, text))),
+    unexpected: other && expected.length > 0 ? shorten(other.data, maxShownLength) : undefined,
+  }
+}
+
+/** `192.0.2.1` is not `192.0.2.10`, and `example.com` is not `mail.example.com`. */
+function hasData({ type, data }: DnsRecord, expected: string): boolean {
+  if (type === 'TXT') return data.includes(expected.replace(/^"(.+)"$/s, '$1'))
+  if (type !== 'A' && type !== 'AAAA') return toWords(data).includes(toWords(expected))
+  const subnet = parseNetwork(expected)
+  return subnet !== undefined && isInSubnet(data, subnet.network, subnet.prefix)
+}
+
+/** Each word between blanks, without the quotes and last dots that dig prints. */
+function toWords(text: string): string {
+  const words: string[] = text.toLowerCase().replaceAll('"', '').trim().split(/\s+/)
+  return ` ${words.map(word => word.replace(/(?<=.)\.$/, '')).join(' ')} `
 }

@@ -1,6 +1,15 @@
 import { resolve } from 'node:path'
 import { addressesOf, fix, inspect, isOfLoopback, networkOf, vipsOf } from '@lvs/checks/core'
-import { kernelTable, lacksKeepalived, noKeepalived } from '@lvs/checks/facts'
+import {
+  compare,
+  type DirectorSetup,
+  findOtherServers,
+  followEntries,
+  type KnownEntry,
+  kernelTable,
+  lacksKeepalived,
+  noKeepalived,
+} from '@lvs/checks/facts'
 import { type DirectorOptions, directorOptions } from '@lvs/checks/options'
 import {
   type ConfigFiles,
@@ -8,6 +17,7 @@ import {
   listVipsWithoutVrrp,
   type OtherServer,
   type ReadConfig,
+  toVirtualServer,
 } from '@lvs/checks/parsers'
 import {
   type ConfigLocation,
@@ -18,6 +28,7 @@ import {
   forFirstReading,
   locateByOptions,
   type Outcome,
+  openStored,
   type Probes,
   readDevices,
   readHostName,
@@ -25,20 +36,21 @@ import {
   readLocated,
   readSockets,
   readWhole,
+  type Storing,
   startsAtBoot,
   success,
   valueIfOk,
 } from '@lvs/checks/probe'
+import { version } from '@lvs/checks/runtime'
 import type { Deadline } from '@lvs/plugin'
 import { quoteWord, splitWords } from '@lvs/plugin/text'
 import { listWithoutDefault } from '#balancers/proxy/defaults.ts'
 import { listEntrances, listProxiedPorts } from '#balancers/proxy/entrances.ts'
 import { undefinedIfEmpty } from '#core/lists.ts'
+import { clusterFiles } from '#probe/stored-files.ts'
 import { maxListed } from '#wire/description/max-listed.ts'
 import { parseCall } from '../parse-call.ts'
 import { findLoad } from './load.ts'
-import { describeOthers } from './other-servers.ts'
-import { reuseDescription } from './reuse.ts'
 import type { Self } from './write-self.ts'
 
 /**
@@ -206,4 +218,98 @@ export function selectAddresses(
     ...addresses,
   ])
   return [...ranked].slice(0, maxListed.addresses)
+}
+
+/** A director sends its description in each look, but it seldom changes. To write it needs the schemas, and the compression. */
+
+/**
+ * Returns the stored description if it was made of the same files and facts. Otherwise it writes and stores a new one.
+ * @param now milliseconds since the epoch
+ */
+export async function reuseDescription(
+  { files, ...host }: Self,
+  write: () => Promise<string>,
+  probes: Storing,
+  now: number,
+): Promise<string> {
+  const { read: _, sources, ...aboutFiles } = files ?? {}
+  const parts = [
+    version,
+    Math.floor(now / clusterFiles.ownDescription.lifetime),
+    host,
+    aboutFiles,
+    sources?.main,
+    [...(sources?.includes ?? [])],
+  ]
+  const head: string = `${makeFingerprint(JSON.stringify(parts))} `
+  const file = openStored(clusterFiles.ownDescription, '', probes)
+  const stored: string | undefined = await file.load()
+  if (stored?.startsWith(head) && stored.endsWith('\n')) return stored.slice(head.length)
+  const description: string = await write()
+  await file.save(head + description)
+  return description
+}
+
+/** 64 bits. Only a user who has read the files can read the store, so it need not resist an attack. node:crypto is slow to load. */
+function makeFingerprint(text: string): string {
+  let [first, second] = [0x81_1c_9d_c5, 0]
+  for (let at = 0; at < text.length; at++) {
+    first = Math.imul(first ^ text.charCodeAt(at), 0x1_00_01_93)
+    second = Math.imul(second ^ (second >>> 15) ^ first, 0x5b_d1_e9_95)
+  }
+  return `${first >>> 0}-${second >>> 0}`
+}
+
+const recentMs: number = 3_600_000
+
+/**
+ * The virtual servers that keepalived does not provide, also those that have left the table. undefined if there are none.
+ * @param isLoaded keepalived uses its present files
+ */
+async function describeOthers(
+  director: DirectorSetup,
+  isLoaded: boolean,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<OtherServer[] | undefined> {
+  const found = await findOtherServers(director, probes, deadline)
+  if (found === undefined) return undefined
+  const { declared, entries } = found
+  const { global, virtualServers } = director.model
+  const configured = { global, virtualServers: [...virtualServers, ...declared] }
+  const now: number = deadline.today()
+  const selectUndeclared = (services: readonly KnownEntry[]): KnownEntry[] => {
+    const strays = new Set(
+      services.length === 0 ? [] : compare(configured, { source: 'save', services }).strays,
+    )
+    return services.filter(each => strays.has(each))
+  }
+  // Until its next reload, keepalived keeps an entry that has left its file.
+  const mayBeOwn: boolean =
+    !isLoaded && director.running?.children.some(({ role }) => role === 'checkers') === true
+  const known = await followEntries(entries, { now, select: selectUndeclared, learns: !mayBeOwn }, probes)
+  const all: OtherServer[] = [
+    ...declared.map(block => ({ ...block, origin: 'rules file' as const })),
+    ...known.map(each => describeEntry(each, now)),
+  ]
+  return undefinedIfEmpty(all)
+}
+
+/** A description must not change with each health check, so it has no weights of the table. */
+function describeEntry(entry: KnownEntry, now: number): OtherServer {
+  const findGone = (seen: number = now): OtherServer['gone'] =>
+    seen === now ? undefined : now - seen < recentMs ? 'recently' : 'long ago'
+  const { sorryServer: _, realServers, ...block } = toVirtualServer(entry, 'table', kernelTable)
+  const times = new Map(entry.servers.map(({ address, port, seen }) => [`${address} ${port}`, seen]))
+  return {
+    ...block,
+    origin: 'table',
+    isUnused: entry.isUsed ? undefined : true,
+    gone: findGone(entry.seen),
+    realServers: realServers.map(each => ({
+      ...each,
+      weight: 1,
+      gone: findGone(times.get(`${each.address} ${each.port}`)),
+    })),
+  }
 }

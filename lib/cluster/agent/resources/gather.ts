@@ -1,28 +1,48 @@
 /** The new errors of a program point to a resource, and its present state confirms that. So the alarm ends with the repair. */
 
+import { basename } from 'node:path'
 import {
+  balancers,
   type Complaint,
   type FoundProxy,
+  findProxies,
   formatReload,
   type ProxyNeeds,
+  presentSeconds,
   recentMs,
 } from '@lvs/checks/balancers'
-import type { LocalRealServerFacts as LocalFacts } from '@lvs/checks/facts'
-import { aboutTargets, readOpenFiles } from '@lvs/checks/facts'
-import { findRises, limitSight, readUnitLog } from '@lvs/checks/probe'
+import { sumOf } from '@lvs/checks/core'
+import {
+  aboutTargets,
+  type LocalRealServerFacts as LocalFacts,
+  readOpenFiles,
+  type Target,
+} from '@lvs/checks/facts'
+import { formats } from '@lvs/checks/parsers'
+import {
+  askProgram,
+  findRises,
+  limitSight,
+  type Probes,
+  type Rise,
+  readKernelCounters,
+  readTextOrEmpty,
+  readUnitLog,
+  valueIfOk,
+} from '@lvs/checks/probe'
+import type { Deadline } from '@lvs/plugin'
+import { parseListenQueues } from '#parsers/host/resources.ts'
 import {
   countSockets,
   findCrowdedPorts,
+  findLack,
   findTightDisks,
   type GroupUse,
   readGroupUse,
   type Use,
 } from '#probe/resources.ts'
 import type { Context } from '../run-check.ts'
-import { markDataDisks } from './data-disks.ts'
 import { nearShare, type ProgramShortages, type Shortages, type UsedDisk } from './facts.ts'
-import { findOverflow, readQueueCounters } from './overflow.ts'
-import { findPort, findServing, listTargets, type Serving } from './programs.ts'
 
 /** Milliseconds for which a rise of a counter counts. */
 const keptMs: number = 300_000
@@ -168,4 +188,151 @@ async function countConnections(
 async function findFileLimit(proxy: FoundProxy, { probes }: Context): Promise<ProgramShortages['files']> {
   const files = await readOpenFiles(proxy.worker, probes)
   return files && { limit: files.most, pids: listWorkers(proxy) }
+}
+
+/** A database with a full disk still answers, and its log is often on that disk too. So only the free space shows the fault. */
+
+const usualFolders: ReadonlyMap<string, string> = new Map([
+  ['postgres', '/var/lib/postgresql/data'],
+  ['postmaster', '/var/lib/pgsql/data'],
+  ['mariadbd', '/var/lib/mysql'],
+  ['mysqld', '/var/lib/mysql'],
+])
+
+/** Sets the purpose of the full disks on which this process keeps a database. */
+async function markDataDisks(pid: number, disks: UsedDisk[], probes: Probes): Promise<UsedDisk[]> {
+  const folder: string | undefined = disks.some(({ isFull }) => isFull)
+    ? await findDataFolder(pid, probes)
+    : undefined
+  if (folder === undefined) return disks
+  // Each folder may be a link to another file system, so its path does not identify the disk.
+  const spaces = await Promise.all([folder, `${folder}/pg_wal`].map(path => probes.describeSpace(path)))
+  const sizes: number[] = spaces.flatMap(space => {
+    const lack = space.ok ? findLack(space.value) : undefined
+    return lack?.isFull ? lack.total : []
+  })
+  const isReplica: boolean = (await probes.describeSpace(`${folder}/standby.signal`)).ok
+  const purpose = isReplica ? 'replica' : 'data'
+  return disks.map(disk => (disk.isFull && sizes.includes(disk.total) ? { ...disk, purpose } : disk))
+}
+
+/** These servers work in their data folder. Only root may follow that link, so the door relies on the command line. */
+async function findDataFolder(pid: number, probes: Probes): Promise<string | undefined> {
+  const line: string = await readTextOrEmpty(`/proc/${pid}/cmdline`, 65_536, probes)
+  const usual: string | undefined = usualFolders.get(basename(line.split('\0', 1)[0] ?? ''))
+  if (usual === undefined) return undefined
+  if ((await probes.describeSpace(`/proc/${pid}/cwd`)).ok) return `/proc/${pid}/cwd`
+  const folder: string = /\0(?:-D\0?|--datadir[=\0])([^\0]+)/.exec(line)?.[1] ?? usual
+  return folder.startsWith('/') ? `/proc/${pid}/root${folder}` : undefined
+}
+
+/** The full queue of a port drops new connections. The kernel counts that, so a look also sees a burst that has just ended. */
+
+/** A client repeats a dropped packet after a second, so a few drops hurt little. */
+const least = { drops: 20, share: 0.02 }
+/** Seconds. After a longer pause between two looks, the burst may be old. */
+const maxRiseSeconds: number = 660
+
+/** Empty while another rule reports why connections wait. So its drops do not count after the repair. */
+async function readQueueCounters(
+  checks: readonly LocalFacts[],
+  probes: Probes,
+): Promise<[name: string, value: number][]> {
+  const isReported: boolean = checks.some(
+    ({ sockets, path, programs = [] }) =>
+      (sockets?.ok && sockets.value.sockets.some(({ waiting }) => waiting !== undefined)) ||
+      path?.files !== undefined ||
+      programs.some(({ full }) => full?.length),
+  )
+  const read = async (file: 'snmp' | 'netstat', name: string): Promise<[string, number][]> => {
+    const value: number | undefined = (await readKernelCounters([file], probes)).get(name)
+    return value === undefined ? [] : [[name, value]]
+  }
+  const overflows = isReported ? [] : await read('netstat', 'ListenOverflows')
+  // The other counter always rises, so each look would have to write the file.
+  return overflows[0]?.[1] ? [...overflows, ...(await read('snmp', 'PassiveOpens'))] : overflows
+}
+
+/** The counter is that of the whole host. Only ss shows which port has dropped connections. */
+async function findOverflow(
+  rises: ReadonlyMap<string, Rise>,
+  ports: readonly (number | undefined)[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Shortages['overflow']> {
+  const [rise, accepted] = [rises.get('ListenOverflows'), rises.get('PassiveOpens')]
+  if (rise === undefined || (rise.ago ?? 0) > presentSeconds || rise.seconds > maxRiseSeconds)
+    return undefined
+  const usual: number = accepted === undefined ? 0 : (accepted.by / accepted.seconds) * rise.seconds
+  if (rise.by < Math.max(least.drops, usual * least.share)) return undefined
+  const output = await askProgram(['ss', '-Hlntm'], formats.listenQueues, probes, deadline)
+  const { own = [], others = [] } = Object.groupBy(parseListenQueues(valueIfOk(output) ?? ''), each =>
+    ports.includes(each.port) ? 'own' : 'others',
+  )
+  const dropped: number = sumOf(own, each => each.dropped)
+  const [worst] = own.toSorted((one, other) => other.dropped - one.dropped)
+  if (worst === undefined || dropped < rise.by / 2 || others.some(each => each.waiting > each.backlog))
+    return undefined
+  return { ...rise, by: Math.min(rise.by, dropped), port: worst.port, backlog: worst.backlog }
+}
+
+/** Finds the programs behind the ports that a check has looked at. */
+
+interface Serving {
+  readonly name: string
+  readonly unit: string | undefined
+  readonly pid: number
+  readonly targets: readonly Target[]
+  readonly proxy?: FoundProxy | undefined
+}
+
+const maxPrograms: number = 5
+
+function listTargets(checks: readonly LocalFacts[]): Target[] {
+  return checks.flatMap(({ expected }) => (expected.ok ? expected.value.targets : []))
+}
+
+/** The port on which the program of a target listens. */
+function findPort({ service, redirect }: Target): number | undefined {
+  return service?.protocol === 'TCP' ? (redirect?.port ?? service.port) : undefined
+}
+
+/** @param known the proxies of this host, if they have been read already */
+async function findServing(
+  checks: readonly LocalFacts[],
+  known: Promise<FoundProxy[]> | undefined,
+  { probes, deadline }: Context,
+): Promise<Serving[]> {
+  const listeners = checks.flatMap(({ path }) => path?.listeners ?? [])
+  const programs = checks.flatMap(each => each.programs ?? [])
+  const hasProxy: boolean =
+    programs.length > 0 ||
+    listeners.some(({ name }) => balancers.some(({ proxy }) => proxy?.process === name))
+  const proxies: FoundProxy[] = await (known ?? (hasProxy ? findProxies(probes, deadline) : []))
+  const select = (ports: readonly number[]): Target[] =>
+    listTargets(checks).filter(each => ports.includes(findPort(each) ?? 0))
+  const ofProxies = proxies.flatMap((proxy): Serving | [] => {
+    const { name, unit, worker, family } = proxy
+    const keys: string[] = programs.flatMap(each =>
+      each.name === name && each.unit === unit ? each.services : [],
+    )
+    const targets: Target[] = select([
+      ...keys.map(key => Number(key.split(':').at(-1))),
+      ...listeners.flatMap(({ pid, port }) => (family.members.includes(pid) ? port : [])),
+    ])
+    return targets.length === 0 ? [] : { name, unit, pid: worker, targets, proxy }
+  })
+  const others = listeners.filter(({ pid }) => proxies.every(({ family }) => !family.members.includes(pid)))
+  const ofOthers = [...Map.groupBy(others, ({ unit, name }) => unit ?? name)].flatMap(
+    ([name, [first, ...rest]]): Serving | [] =>
+      first
+        ? {
+            name,
+            unit: first.unit,
+            pid: first.pid,
+            targets: select([first, ...rest].map(({ port }) => port)),
+          }
+        : [],
+  )
+  return [...ofProxies, ...ofOthers].slice(0, maxPrograms)
 }

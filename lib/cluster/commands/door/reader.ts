@@ -1,13 +1,48 @@
 /** The reader runs one check for a caller of the door. It allows the same calls as the restricted key for ssh. */
 import { readSync, writeSync } from 'node:fs'
-import { type Action, doorRefusal, doorSettings, progress } from '@lvs/checks/core'
-import { type Failure, guardClosedFiles, type Probes } from '@lvs/checks/probe'
-import { type DoorRequest, identifyNetwork, readAllowed, type Surroundings } from '@lvs/checks/runtime'
-import { exitCodes, type Signal } from '@lvs/plugin'
+import { Socket } from 'node:net'
+import {
+  type Action,
+  doorRefusal,
+  doorSettings,
+  findOutputLimit,
+  fix,
+  limits,
+  progress,
+} from '@lvs/checks/core'
+import type { ConfigFiles } from '@lvs/checks/parsers'
+import {
+  type CommandOutcome,
+  describeFile,
+  explainChangeable,
+  explainForeignLink,
+  explainSystemError,
+  explainTimeout,
+  type Failure,
+  failure,
+  followLinksOfRoot,
+  guardClosedFiles,
+  limitTime,
+  locateProgram,
+  type Outcome,
+  type Owner,
+  type Probes,
+  success,
+} from '@lvs/checks/probe'
+import {
+  type DoorRequest,
+  identifyNetwork,
+  makePing,
+  readAllowed,
+  type Surroundings,
+  spareSeconds,
+} from '@lvs/checks/runtime'
+import { type Deadline, exitCodes, type Signal } from '@lvs/plugin'
 import { type Result, run } from '@lvs/plugin/runner'
-import { clean, shorten } from '@lvs/plugin/text'
+import { clean, formatSize, quote, quoteWord, shorten } from '@lvs/plugin/text'
 import { admitCall, type Loaders } from '../ssh/allowed.ts'
-import { makeReaderProbes } from './probes.ts'
+import { findRights } from './fixed-commands.ts'
+import type { Reply } from './orders.ts'
 
 /** Bytes. Linux allows an argument of 128 KiB. */
 const maxRequestLength: number = 1_000_000
@@ -86,4 +121,152 @@ function isWords(value: unknown): value is string[] {
 function refuse(text: string, action?: Action): Result {
   const lines: string[] = [shorten(text, 1_000), action?.text ?? [], action?.command ?? []].flat()
   return { exitCode: exitCodes.UNKNOWN, stdout: `${doorRefusal}${lines.map(clean).join('\n')}\n` }
+}
+
+/** The probes of the reader. It reads files itself, and asks the keeper for all that needs more than that. */
+
+/** Gives an order to the keeper. The signal ends it, and the reply has its output until then. */
+type Ask = (order: string, signal?: Signal) => Promise<Reply>
+
+/** @param decline ends this process, so that the caller checks with its own rights */
+function makeReaderProbes(own: Probes, decline: (problem: Failure) => never): Probes {
+  const ask: Ask = connectToKeeper(() => process.exit(3))
+  const command: Probes['command'] = async (program, argv, deadline) => {
+    if (program === 'sudo') return failure('denied', 'the door does not use sudo')
+    const words: string[] = [program, ...argv]
+    const isFixed: boolean = words.every(isWord) && findRights(words.join(' ')) !== undefined
+    return isFixed ? runFixed(words, ask, demandRoot, deadline) : own.command(program, argv, deadline)
+  }
+  // Only root can give such a file away, and several checks read the same one.
+  const ofRoot = new Set<string>()
+  const demandRoot = (path: string): void => {
+    if (ofRoot.has(path)) return
+    const about = describeFile(path)
+    const [changeable] = about.ok
+      ? about.value.changeable
+      : decline(
+          failure('refused', `the owner of ${path} is unknown`, [
+            fix('Check that it belongs to root', `namei -l ${quoteWord(path)}`),
+          ]),
+        )
+    if (changeable !== undefined) decline(explainChangeable(changeable.path))
+    ofRoot.add(path)
+  }
+  return {
+    ...own,
+    door: {
+      demandRoot,
+      async runThrice(words, { signal }) {
+        const { stdout = '' } = words.every(isWord) ? await ask(`thrice ${words.join(' ')}`, signal) : {}
+        return stdout.split('\0').slice(0, -1)
+      },
+      killAfter: seconds => void ask(`limit ${seconds + 2 * spareSeconds}`),
+      async isSetUserId(pid) {
+        const { code, stdout } = await ask(`mode ${pid}`)
+        return code !== 0 || (Number(stdout) & 0o4000) !== 0
+      },
+    },
+    command,
+    ping: makePing(command),
+    statistics: (place, deadline) =>
+      place.address.startsWith('/')
+        ? askStatistics(place.address, ask, deadline)
+        : own.statistics(place, deadline),
+    async configFiles(path, id, deadline, reader, owner, kept) {
+      const files = await own.configFiles(path, id, deadline, reader, owner, kept)
+      if (files.ok) listDeciding(files.value, owner).forEach(demandRoot)
+      return files
+    },
+  }
+}
+
+/** A space or a line break would change the order. */
+function isWord(word: string): boolean {
+  return /^\S+$/.test(word)
+}
+
+/** The files of keepalived name others. A copy from another host only does that by its includes. */
+function listDeciding({ sources: { main, includes } }: ConfigFiles, owner: Owner | undefined): string[] {
+  if (owner === 'another host' && includes.size === 0) return []
+  return [
+    ...new Set(
+      [...main, ...[...includes.values()].flat()].flatMap(({ path, status }) =>
+        status === 'read' ? path : [],
+      ),
+    ),
+  ]
+}
+
+function connectToKeeper(onEnd: () => void): Ask {
+  const channel = new Socket({ fd: 3 }).on('error', () => undefined).once('close', onEnd)
+  const waiting = new Map<string, (reply: Reply) => void>()
+  // To load node:readline would cost more than all orders.
+  let rest: string = ''
+  channel.setEncoding('utf8').on('data', (part: string) => {
+    const lines: string[] = part.split('\n')
+    lines[0] = rest + lines[0]
+    rest = lines.pop() ?? ''
+    for (const reply of lines.map((line): Reply => JSON.parse(line))) waiting.get(reply.id)?.(reply)
+  })
+  let orders: number = 0
+  return async (order, signal) => {
+    const id: string = `${++orders}`
+    const end = (): void => void channel.write(`${id} end\n`)
+    channel.write(`${id} ${order}\n`)
+    signal?.addEventListener('abort', end)
+    if (signal?.aborted) end()
+    const reply: Reply = await new Promise(resolve => waiting.set(id, resolve))
+    signal?.removeEventListener('abort', end)
+    waiting.delete(id)
+    return reply
+  }
+}
+
+async function runFixed(
+  words: readonly string[],
+  ask: Ask,
+  demandRoot: (path: string) => void,
+  deadline: Deadline,
+): Promise<CommandOutcome> {
+  const [program = ''] = words
+  const path = locateProgram(program)
+  if (!path.ok) return path
+  const own: Deadline = limitTime(program, deadline)
+  const { code, signal, stdout = '', stderr = '' } = await ask(`run ${words.join(' ')}`, own.signal)
+  if (code === 'ABORT_ERR')
+    return { ...explainTimeout(program, own), said: { stdout, stderr }, seconds: own.seconds }
+  // The keeper runs no program that another user may change.
+  if (code === 'EPERM') demandRoot(path.value)
+  if (typeof code === 'string' && stdout === '')
+    return explainSystemError(`cannot run ${program}`, toError(code))
+  const limit: number = findOutputLimit(words.join(' '))
+  return success({
+    // An error beside some output means that this was too long.
+    exitCode: typeof code === 'string' ? 0 : (code ?? undefined),
+    signal: signal ?? undefined,
+    stdout: stdout.slice(0, limit),
+    stderr,
+    cut: stdout.length > limit || typeof code === 'string',
+  })
+}
+
+async function askStatistics(socket: string, ask: Ask, deadline: Deadline): Promise<Outcome<string>> {
+  const action: string = `cannot connect to ${quote(socket)}`
+  try {
+    const real: string | undefined = followLinksOfRoot(socket)?.real
+    if (real === undefined || real.includes('\n')) return explainForeignLink(socket)
+    const { code, stdout = '' } = await ask(`statistics ${real}`, deadline.signal)
+    if (code === 'ABORT_ERR')
+      return failure('timeout', `${quote(socket)} did not answer within ${deadline.seconds} s`)
+    if (code !== 0) return explainSystemError(action, toError(code))
+    return stdout.length > limits.statistics
+      ? failure('malformed', `its statistics exceed the limit of ${formatSize(limits.statistics)}`)
+      : success(stdout)
+  } catch (error) {
+    return explainSystemError(action, error)
+  }
+}
+
+function toError(code: Reply['code']): Error {
+  return Object.assign(new Error(`${code}`), { code })
 }

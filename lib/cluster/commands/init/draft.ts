@@ -1,20 +1,27 @@
-import { addressesOf, formatEndpoint } from '@lvs/checks/core'
-import { withinSeconds } from '@lvs/plugin'
+import { hasServer, type Pool, splitAddress, type Tree } from '@lvs/checks/balancers'
+import { addressesOf, familyOf, formatEndpoint, isOfLoopback, networkOf, shortenKey } from '@lvs/checks/core'
+import type { Probes } from '@lvs/checks/probe'
+import { type Deadline, withinSeconds } from '@lvs/plugin'
 import type { Context } from '#agent/run-check.ts'
+import { showsUse } from '#balancers/pool-use.ts'
 import type { WithoutDefault } from '#balancers/proxy/defaults.ts'
+import { listJumps } from '#collect/jump-host.ts'
+import { callAgent } from '#collect/transport.ts'
 import { runInTurns } from '#probe/concurrency.ts'
-import { type Director, listVirtualServices } from '#site/file/directors.ts'
+import { usualPrefix } from '#simulation/ipvs/gateways.ts'
+import { type Director, listVirtualServices, type VirtualService } from '#site/file/directors.ts'
 import { parseSiteKey } from '#site/file/service-key.ts'
 import { emptySite, type Site } from '#site/file/site.ts'
+import { findSshPort } from '#site/file/ssh-login.ts'
+import { agentCommands, agentWords } from '#site/options/agent-commands.ts'
 import { listRealServers, listVips } from '#site/plan/hosts.ts'
 import { type LocalPort, listLocalPorts } from '#site/plan/listeners.ts'
+import { readTree } from '#wire/older-trees.ts'
+import { readAnswer } from '#wire/read-answer.ts'
 import { findOwnAddresses } from './directors.ts'
 import type { FoundService, SiteEntry } from './entry.ts'
-import { askForTrees, listBackEndPorts, listPassedOn } from './pools.ts'
 import { findHostNames, nameRealServers } from './real-servers.ts'
 import { findServices } from './services.ts'
-import { findUnreachable } from './unreachable.ts'
-import { selectUnusedPools, type UnusedPools } from './unused-pools.ts'
 
 type FoundVip = SiteEntry<Site['vips'][string]>
 
@@ -168,4 +175,141 @@ async function ignoresPing(target: string, { probes, deadline }: Context): Promi
   const reply = await probes.ping(request, withinSeconds(5, deadline))
   if (!reply.ok) return reply.kind === 'unreachable'
   return reply.value.sent !== undefined && reply.value.received === 0
+}
+
+/** The pools of the proxies on all directors. */
+
+const seconds: number = 15
+
+/**
+ * Call it before any connection to these services, which a proxy would count as a client.
+ * @param keys each as `192.0.2.10:80`
+ */
+async function askForTrees(
+  directors: readonly Director[],
+  keys: readonly string[],
+  site: Site,
+  { probes, deadline }: Context,
+): Promise<Tree[]> {
+  const call: string[] = ['check_lvs_realserver', '--local-service', keys.join(',')]
+  const request = { command: agentCommands.services, words: (left: number) => agentWords([call], left) }
+  const options = { site: undefined, 'check-nrpe': undefined }
+  const reaching = { site, options, probes, deadline: withinSeconds(seconds, deadline) }
+  const answers = await Promise.all(
+    (keys.length === 0 ? [] : directors).map(({ name, address }) =>
+      callAgent({ name, address }, request, readAnswer, reaching),
+    ),
+  )
+  // The silent director may be the one with the clients.
+  const programs = answers.every(({ ok }) => ok)
+    ? answers.flatMap(each => (each.ok && each.value.view?.programs) || [])
+    : []
+  return programs.map(each => readTree(each))
+}
+
+/** The services whose requests a proxy does not read, but passes on to working back ends: `192.0.2.10:443`. */
+export function listPassedOn(trees: readonly Tree[]): Set<string> {
+  const pools: Pool[] = trees.flatMap(each => each.pools)
+  const broken: string[] = pools.flatMap(each => (hasServer(each) === 'yes' ? [] : each.services))
+  const read: string[] = trees
+    .flatMap(({ websites }) => websites.flatMap(({ access = [] }) => access))
+    .flatMap(({ service, protocol }) => (protocol === 'tls' ? [] : service))
+  const all = new Set(pools.flatMap(({ services }) => services))
+  return new Set([...all.difference(new Set([...broken, ...read]))].map(shortenKey))
+}
+
+/** The ports of the directors to which a proxy sends its clients. A port with back ends of its own is not among them. */
+export function listBackEndPorts(
+  pools: readonly Pool[],
+  directors: readonly Pick<Director, 'name' | 'addresses' | 'description'>[],
+): Set<number> {
+  const own = new Set(
+    directors.flatMap(({ name, addresses, description }) => [
+      name,
+      description?.hostName,
+      ...addresses,
+      ...(description?.addresses ?? []),
+    ]),
+  )
+  const isDirector = (host: string): boolean => own.has(host) || host === 'localhost' || isOfLoopback(host)
+  const ports: number[] = pools
+    .flatMap(({ servers }) => servers.map(({ address }) => splitAddress(address)))
+    .flatMap(({ host = '', port }) => (port !== undefined && isDirector(host) ? port : []))
+  const proxied = pools.flatMap(({ services }) => services.map(key => Number(key.split(':').at(-1))))
+  return new Set(ports).difference(new Set(proxied))
+}
+
+/** So many real servers stand for their network. */
+const samples: number = 4
+const connectSeconds: number = 3
+
+/**
+ * Finds the real servers in networks that only the directors reach. A single silent server may be down, so it does not count.
+ * @param serving the virtual servers that have answered through their VIP
+ */
+export async function findUnreachable(
+  servers: readonly SiteEntry<readonly string[]>[],
+  serving: readonly VirtualService[],
+  site: Site,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<string[]> {
+  const isSsh: boolean = site.transport === 'ssh'
+  // The jump host may reach their agents.
+  if (isSsh && listJumps(site).length > 0) return []
+  const port: number = isSsh ? (findSshPort(site) ?? 22) : site.nrpe.port
+  const used = new Set(serving.flatMap(({ block }) => addressesOf(block.realServers)))
+  const isSilent = async ({ value: [host = ''] = [] }: SiteEntry<readonly string[]>): Promise<boolean> => {
+    const request = { target: host, packets: 1, interval: 1, seconds: 1, size: 56 }
+    const reply = await probes.ping(request, withinSeconds(connectSeconds, deadline))
+    // sshd and NRPE log a connection without a request, so it is the last resort.
+    if (reply.ok && reply.value.received > 0) return false
+    const opened = await probes.tcp({ target: { host, port } }, withinSeconds(connectSeconds, deadline))
+    if (opened.ok) return false
+    if (opened.kind !== 'refused') return opened.kind === 'timeout' || opened.kind === 'unreachable'
+    // A firewall on the way may refuse in its place.
+    return reply.ok && reply.value.notices.some(({ from }) => from !== host)
+  }
+  const networks = Map.groupBy(servers, ({ value: [address = ''] = [] }) =>
+    networkOf(address, usualPrefix[familyOf(address)]),
+  )
+  const found = await runInTurns([...networks.values()], async same => {
+    const asked = same.filter(({ value = [] }) => value.some(each => used.has(each))).slice(0, samples)
+    const silent: boolean[] = await Promise.all(asked.map(isSilent))
+    return asked.length === 0 || silent.includes(false) ? [] : same.map(({ key }) => key)
+  })
+  return found.flat()
+}
+
+/** The pools of a proxy that have neither a server nor a client. */
+
+interface UnusedPools {
+  readonly certain: readonly string[]
+  /** Their servers are dead, and no counter shows whether they have had clients. */
+  readonly doubtful: readonly string[]
+  /** The services that only lead to certain ones: `192.0.2.10:5002`. */
+  readonly idleServices: readonly string[]
+}
+
+/** @param pools those of all directors */
+export function selectUnusedPools(pools: readonly Pool[]): UnusedPools {
+  const served = new Set(pools.flatMap(pool => (hasServer(pool) === 'no' ? [] : pool.services)))
+  const hasDead = ({ servers }: Pool): boolean => servers.some(({ alive }) => alive === 'no')
+  // If all servers behind a port are dead, that is a fault, and must not become the normal state.
+  const mayBeUnused = (pool: Pool): boolean =>
+    hasServer(pool) === 'no' &&
+    !showsUse(pool) &&
+    (!hasDead(pool) || pool.services.every(key => served.has(key)))
+  const empty = [...Map.groupBy(pools, ({ name }) => name)].filter(([, same]) => same.every(mayBeUnused))
+  const certain: string[] = empty.flatMap(([name, same]) =>
+    same.every(each => each.hadClient === false || !hasDead(each)) ? name : [],
+  )
+  const needed = new Set(pools.flatMap(({ name, services }) => (certain.includes(name) ? [] : services)))
+  // A port without any follower of some kind. Any other one may have a redirect or a file beside its pools.
+  const idle = new Set(pools.flatMap(({ needs, services }) => (needs === 'follower' ? services : [])))
+  return {
+    certain,
+    doubtful: empty.flatMap(([name]) => (certain.includes(name) ? [] : name)),
+    idleServices: [...idle.difference(needed)].map(shortenKey),
+  }
 }

@@ -1,6 +1,16 @@
-import { basename, dirname, join } from 'node:path'
-import { fix } from '@lvs/checks/core'
-import type { Probes } from '@lvs/checks/probe'
+import {
+  chmodSync,
+  linkSync,
+  lstatSync,
+  mkdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
+import { basename, dirname, join, resolve } from 'node:path'
+import { fix, type Hint, orElse } from '@lvs/checks/core'
+import { listParents, type Probes } from '@lvs/checks/probe'
 import { type Deadline, exitCodes, type Signal } from '@lvs/plugin'
 import {
   asksFor,
@@ -8,9 +18,10 @@ import {
   defaultsOf,
   type Result,
   renderLine,
+  renderSections,
   startDeadline,
 } from '@lvs/plugin/runner'
-import { clean, formatAction, quote, quoteWord } from '@lvs/plugin/text'
+import { clean, codeOf, formatAction, quote, quoteWord } from '@lvs/plugin/text'
 import type { Context, Loaders } from '#agent/run-check.ts'
 import { findCluster } from '#collect/find-cluster.ts'
 import type { Surveying } from '#collect/survey.ts'
@@ -18,16 +29,16 @@ import { parseCommand } from '#core/command.ts'
 import { validateClusterName } from '#site/file/read-cluster.ts'
 import { readSite } from '#site/file/read-site.ts'
 import { clusterName, emptySite, type Site } from '#site/file/site.ts'
+import { siteFolder } from '#site/file/site-folder.ts'
 import { clusterOptions } from '#site/options/options.ts'
-import { Refusal } from '#site/options/refusal.ts'
+import { quotePath, Refusal, refuseAfter } from '#site/options/refusal.ts'
 import { expandWords } from '#site/options/typed-words.ts'
 import { makePlan } from '#site/plan/make-plan.ts'
+import { renderUsage } from '../help/usage.ts'
 import { identifyDirectors, keepLogin, keepPorts, refuseSilent } from './directors.ts'
 import { type Draft, draftSite } from './draft.ts'
-import { initHelp } from './help.ts'
 import { type InitOptions, initOptions } from './options.ts'
 import { renderReport, renderSite } from './render.ts'
-import { isClosed, refuseExisting, writeSite } from './write.ts'
 
 /** What the command needs from the program around it. */
 interface InitSurroundings {
@@ -117,5 +128,73 @@ function refuse({ message, hint = [] }: Refusal): Result {
   return {
     exitCode: exitCodes.UNKNOWN,
     stdout: renderLine('LVS INIT', 'UNKNOWN', message) + actions.join(''),
+  }
+}
+
+const examples: Readonly<Record<string, string>> = {
+  'lvs-checks init lvs1 lvs2 --ssh --cluster shop':
+    'Write /etc/lvs-checks/shop.yaml. The monitoring uses ssh.',
+  'lvs-checks init lvs1 lvs2 --ssh --nrpe': 'Ask by ssh, because NRPE is not set up yet.',
+  'lvs-checks init lvs1 lvs2 -o shop.yaml': 'Ask by NRPE, and write to the current folder.',
+}
+
+export function initHelp(): string {
+  return renderUsage('init', 'Ask the directors, and write the site file of their cluster', examples, [
+    ...renderSections(initOptions, ''),
+    '',
+    'Every step:     lvs-checks docs guide',
+    'What it writes: lvs-checks docs init',
+  ])
+}
+
+/** @throws Refusal if the file must not be replaced */
+function refuseExisting(path: string, replace: boolean): void {
+  const old = attempt(path, () => lstatSync(path, { throwIfNoEntry: false }))
+  if (old === undefined || (replace && old.isFile())) return
+  if (!old.isFile()) throw new Refusal(`cannot write ${quotePath(path)}: it is not a regular file`)
+  throw new Refusal(`${quotePath(path)} exists already`, [
+    fix('For another cluster, use --cluster NAME or -o FILE'),
+    orElse(fix('Use --replace, and lose your changes in this file')),
+  ])
+}
+
+/**
+ * Writes the whole file or nothing. Everybody may read it, whatever the umask is: the monitoring system may not have its user yet.
+ * @throws Refusal
+ */
+function writeSite(path: string, text: string, replace: boolean): void {
+  const temporary: string = join(dirname(path), `.${basename(path)}.${process.pid}`)
+  attempt(path, () => {
+    for (const folder of listParents(resolve(path)))
+      if (mkdirSync(folder, { recursive: true }) !== undefined) chmodSync(folder, 0o755)
+    try {
+      writeFileSync(temporary, text, { flag: 'wx', flush: true })
+      chmodSync(temporary, 0o644)
+      // Unlike rename, link fails if the file has appeared in the meantime.
+      if (replace) renameSync(temporary, path)
+      else linkSync(temporary, path)
+    } finally {
+      rmSync(temporary, { force: true })
+    }
+  })
+}
+
+/** True if only root may enter the folder. It may contain copies with passwords, so only the user may open it. */
+function isClosed(folder: string): boolean {
+  const { mode, uid, gid } = statSync(folder)
+  return (mode & 0o001) === 0 && uid === 0 && (gid === 0 || (mode & 0o010) === 0)
+}
+
+function attempt<Value>(path: string, work: () => Value): Value {
+  try {
+    return work()
+  } catch (error) {
+    const { message, hint } = refuseAfter('write', path, error)
+    // With sudo, ssh would lack the keys of this user.
+    const first: Hint =
+      codeOf(error) === 'EACCES' && path.startsWith(`${siteFolder}/`)
+        ? [fix('Use lvs-checks setup, which combines your own ssh with sudo')]
+        : (hint ?? []).slice(0, 1)
+    throw new Refusal(message, [...first, orElse(fix('Name another file with -o'))])
   }
 }

@@ -1,17 +1,17 @@
 import { mkdirSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { explainCommand, type Family, fix, inspect, systems } from '@lvs/checks/core'
-import { openStored } from '@lvs/checks/probe'
+import { explainCommand, type Family, fix, inspect, systems, writeFor } from '@lvs/checks/core'
+import { openStored, type Probes } from '@lvs/checks/probe'
 import type { Check, Surroundings } from '@lvs/checks/runtime'
 import { type Deadline, exitCodes, type Signal, state } from '@lvs/plugin'
-import { asksFor, type Result, renderText, startDeadline } from '@lvs/plugin/runner'
-import { advise, quote, quoteWords } from '@lvs/plugin/text'
+import { asksFor, columns, type Result, renderSections, renderText, startDeadline } from '@lvs/plugin/runner'
+import { advise, count, quote, quoteWords } from '@lvs/plugin/text'
 import { nameInCache } from '#collect/last-known.ts'
 import { parseCommand } from '#core/command.ts'
 import { clusterFiles } from '#probe/stored-files.ts'
 import type { Finding } from '#rules/findings.ts'
 import type { Copy, DirectorSource } from '#site/file/directors.ts'
-import { readCluster } from '#site/file/read-cluster.ts'
+import { readCluster, readSiteFile } from '#site/file/read-cluster.ts'
 import { refuseSkipped } from '#site/file/read-site.ts'
 import type { Site } from '#site/file/site.ts'
 import { siteFolder } from '#site/file/site-folder.ts'
@@ -20,6 +20,7 @@ import { monitoringSystems } from '#site/options/monitored.ts'
 import { Refusal, refuseAfter, refuseWithoutDirector } from '#site/options/refusal.ts'
 import { expandWords, siteEnding } from '#site/options/typed-words.ts'
 import type { Plan } from '#site/plan/plan.ts'
+import { renderUsage } from '../help/usage.ts'
 import { renderAdvice, renderNotes } from './advice.ts'
 import { renderClassicFiles } from './classic/files.ts'
 import { validateClassicOptions } from './classic/options.ts'
@@ -27,11 +28,11 @@ import { toClassicCluster } from './classic/site.ts'
 import { describeSteps } from './classic/steps.ts'
 import { describePlan, inspectFiles, publishFiles } from './describe.ts'
 import { type Format, formats, isForMetrics, type MetricsFormat } from './files.ts'
-import { objectsHelp } from './help.ts'
-import { type ObjectsOptions, objectsOptions } from './options.ts'
+import { formatSummaries, type ObjectsOptions, objectsOptions } from './options.ts'
 import { planObjects } from './plan-objects.ts'
 import { readEarlier } from './publish/earlier.ts'
-import { removeFiles } from './remove.ts'
+import type { Publication } from './publish/publication.ts'
+import { previewPublication, publish } from './publish/publish.ts'
 import { findSources } from './sources.ts'
 import { chooseTransport, describeRespelledHosts } from './two-meanings.ts'
 import { renderGrafanaFiles } from './write/grafana.ts'
@@ -271,4 +272,72 @@ async function refuseFaulty(
     fix('Correct it, or use --anyway'),
     inspect('All problems', `lvs-checks ${quoteWords(words)} -v`),
   ])
+}
+
+/** The objects are for this host, but the files of NRPE are for other hosts. */
+function listExamples(family: Family | undefined): Record<string, string> {
+  const { folder } = systems[family ?? 'debian'].nagios
+  return {
+    'lvs-checks objects nagios --classic lvs1.conf lvs2.conf --monitoring 192.0.2.100 -o lvs':
+      'Write the six checks and their NRPE files to lvs/, and print the remaining steps.',
+    'lvs-checks objects nagios lvs1.conf lvs2.conf':
+      'Print all objects, with the cluster checks. These keep reading both copies.',
+    'lvs-checks objects icinga2 --site shop.yaml -o /etc/icinga2/conf.d':
+      'Verify them together with your configuration, then write them.',
+    [`lvs-checks objects nagios --site shop.yaml -o ${folder} --check`]:
+      'Check that the files are up to date.',
+    'lvs-checks objects nrpe --site shop.yaml -o agents': `Write a file for each host. Copy it there, to\n      ${writeFor(undefined, ({ nrpe }) => nrpe.folder)}.`,
+    'lvs-checks objects prometheus --site shop.yaml -o /etc/lvs-checks/prometheus':
+      'Write alert rules, and a timer that collects the metrics.',
+    'lvs-checks objects grafana >lvs.json': 'Print a dashboard to import.',
+  }
+}
+
+export function objectsHelp(family: Family | undefined): string {
+  return renderUsage(
+    'objects',
+    'Monitor a whole cluster: make hosts and services from keepalived.conf',
+    listExamples(family),
+    [
+      '',
+      'Formats',
+      ...Object.entries(formatSummaries).flatMap(([name, about]) => columns(`  ${name}`, about)),
+      ...renderSections(objectsOptions, ''),
+      '',
+      'The six checks:            lvs-checks docs classic',
+      'The cluster checks:        lvs-checks docs guide',
+      'An example of a site file: lvs-checks docs site-file',
+      'Metrics and alerts:        lvs-checks docs prometheus',
+    ],
+  )
+}
+
+/**
+ * `lvs-checks objects --remove`. The monitoring system verifies the rest of its configuration first.
+ * @throws Refusal
+ */
+export async function removeFiles(
+  format: Format,
+  { out: folder, main, site, cluster: named, verify }: ObjectsOptions,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Finding> {
+  const cluster = named ?? (site === undefined ? undefined : (await readSiteFile(site, probes)).cluster)
+  if (folder === undefined || cluster === undefined)
+    throw new Refusal('--remove requires -o DIR, and --site FILE or --cluster NAME')
+  const publication: Publication = { folder, cluster, format, files: [], main }
+  const [changedByHand] = previewPublication(publication).remarks
+  if (changedByHand !== undefined) throw new Refusal(changedByHand)
+  const own = await publish(publication, deadline, { verify })
+  if (own.refused[0] !== undefined) throw own.refused[0]
+  // Services of the user may need the commands. They then stay.
+  const shared = await publish({ ...publication, removesShared: true }, deadline, { verify })
+  const removed: string[] = [...own.removed, ...shared.removed]
+  const kept: string[] = shared.refused.flatMap(({ details }) => [
+    `kept: lvs-commands${formats[format].extension}. Remove this file when these errors allow it:`,
+    ...details,
+  ])
+  return state('OK', `${count(removed.length, 'file')} of ${cluster} removed from ${folder}`, {
+    details: [...removed.map(path => `removed: ${path}`), ...kept],
+  })
 }

@@ -3,12 +3,11 @@ import type { Site } from '#site/file/site.ts'
 import type { Call, Checks } from '#site/options/call.ts'
 import { monitoringSystems, writeGenerated } from '#site/options/monitored.ts'
 import { makePlan } from '#site/plan/make-plan.ts'
-import type { Plan } from '#site/plan/plan.ts'
+import type { Plan, PlanService } from '#site/plan/plan.ts'
 import { describeCluster } from '#site/plan/plan-layout.ts'
 import { reducePlan } from './classic/plan.ts'
 import type { Format } from './files.ts'
 import { validatePlan } from './validate-plan.ts'
-import { watchConfiguration } from './watch-configuration.ts'
 
 /**
  * The hosts and services that the files of a format contain.
@@ -30,4 +29,28 @@ export function planObjects(
   return system === undefined
     ? plan
     : watchConfiguration(plan, writeGenerated(system, describeCluster(plan, sources, site)))
+}
+
+/**
+ * Adds the service that notices a change on the directors. The services that report all faults learn about it too.
+ * @param generated the value of --generated
+ */
+export function watchConfiguration(plan: Plan, generated: string): Plan {
+  const { whole, questions } = plan
+  if (whole === undefined) return plan
+  const add = (service: PlanService, more = {}): PlanService => ({
+    ...service,
+    call: { check: 'check_lvs_cluster', options: { ...service.call?.options, ...more, generated } },
+  })
+  const isRedundancy = ({ call }: PlanService) =>
+    call?.options.about === 'redundancy' && call.options.alarm === undefined
+  return {
+    ...plan,
+    whole: add(whole),
+    questions: questions.map(question => ({
+      ...question,
+      services: question.services.map(each => (isRedundancy(each) ? add(each) : each)),
+    })),
+    configuration: add({ ...whole, name: 'Configuration' }, { configuration: true }),
+  }
 }

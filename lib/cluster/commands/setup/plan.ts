@@ -3,15 +3,20 @@ import { basename } from 'node:path'
 import { fix, systems } from '@lvs/checks/core'
 import { findProgram } from '@lvs/checks/probe'
 import { joinWords, quoteWord, withVerb } from '@lvs/plugin/text'
+import { readSite } from '#site/file/read-site.ts'
+import { siteFolder } from '#site/file/site-folder.ts'
 import { locateHostKeys } from '#site/file/ssh-login.ts'
 import { Refusal } from '#site/options/refusal.ts'
+import type { Draft } from '../init/draft.ts'
+import { examineCluster } from '../init/init.ts'
+import { describeDraft, renderSite } from '../init/render.ts'
 import { listHostChanges, ownChanges } from '../ssh/changes.ts'
 import { type AgentSettings, findNeeded, type Needed, prepareKey, setUpAgent } from './agents.ts'
-import type { NamedDirector } from './directors.ts'
+import { findDirector, type NamedDirector } from './directors.ts'
 import { Keys } from './keys.ts'
+import type { Login } from './machines.ts'
 import { findMonitoring, type Monitoring, refuseUnreadFolder } from './monitoring.ts'
-import { planSite } from './new-site.ts'
-import { hasObjects, planObjects } from './objects.ts'
+import { findExistingHosts, hasObjects, planObjects } from './objects.ts'
 import type { SetupOptions } from './options.ts'
 import {
   choosePackage,
@@ -28,7 +33,8 @@ import { locateRecords, readStart, recordFolder, type Start, sharedRecords } fro
 import type { Machine } from './root-shell.ts'
 import { planServe } from './serve.ts'
 import type { Session, Step } from './session.ts'
-import { matchDirectors, noteAgent, refuseOtherWays, type SiteFile } from './site.ts'
+import { askWithoutSite, matchDirectors, noteAgent, refuseOtherWays, type SiteFile } from './site.ts'
+import { findCommonJump, findSshRoute, writeSshSection } from './ssh-settings.ts'
 
 export interface Plan {
   readonly title: string
@@ -249,4 +255,94 @@ function adviseMonitoring(
       each => `${each} gets no mail, because the site file stays as it is. Add it to contacts.mail there.`,
     ),
   ]
+}
+
+/** All real servers begin without an agent. So the monitoring is right, however far the setup gets. */
+async function planSite(
+  session: Session,
+  { path, cluster }: SiteFile,
+  directors: readonly NamedDirector[],
+  monitoring: Monitoring,
+  mail: readonly string[],
+): Promise<Step> {
+  const jump: string | undefined = await findCommonJump(
+    directors.map(({ login }) => login),
+    session.readSshConfig,
+  )
+  const given = {
+    ...askWithoutSite(cluster, directors),
+    'ssh-option': jump === undefined ? [] : [`ProxyJump=${jump}`],
+  }
+  const aboutJump: string[] = [
+    `${monitoring.title} will use your jump host ${jump}, but the setup does not change that host.`,
+    'Give it the new key when the setup stops there. See: lvs-checks docs setup',
+  ]
+  return {
+    title: `Ask the directors, and write ${path}`,
+    details: jump === undefined ? [] : aboutJump,
+    async run() {
+      const found: Draft = await session.ask(
+        address => findDirector(directors, address)?.machine,
+        context => examineCluster(given, false, path, context),
+      )
+      const logins: Map<string, Login> = await listLogins(session, found, directors)
+      const servers: string[] = [...logins.keys()].slice(directors.length)
+      const existing: string[] = await findExistingHosts(session, monitoring, cluster, [
+        ...logins.keys(),
+        ...found.unreachable,
+      ])
+      const settings = {
+        ...found.settings,
+        ssh: await writeSshSection(logins, jump, session.readSshConfig),
+        contacts: mail.length === 0 ? undefined : { mail },
+        'existing-hosts': existing.length === 0 ? undefined : existing,
+      }
+      const text: string = renderSite({
+        ...found,
+        directors: await Promise.all(
+          found.directors.map(each => addTarget(session, each, logins.get(each.name))),
+        ),
+        withoutAgent: servers,
+        settings: Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined)),
+      })
+      readSite(text, path)
+      await session.runHere(`mkdir -p ${siteFolder}
+write ${locateRecords(cluster).site} ${quoteWord(text.trimEnd())} 2>/dev/null
+step=${quoteWord(`make sure that ${path} is new`)}; [ ! -e ${quoteWord(path)} ]
+write ${quoteWord(path)} ${quoteWord(text.trimEnd())}`)
+      session.report(...describeDraft(found))
+    },
+  }
+}
+
+/** How the administrator would log in to each host, by its name in the site file. The directors come first, in their order. */
+async function listLogins(
+  session: Session,
+  found: Draft,
+  directors: readonly NamedDirector[],
+): Promise<Map<string, Login>> {
+  const logins = new Map(directors.map(({ login }, at) => [found.directors[at]?.name ?? login.host, login]))
+  const servers = found.realServers.filter(({ key }) => !logins.has(key) && !found.unreachable.includes(key))
+  const listed = await listServers(
+    session,
+    servers.flatMap(({ value }) => value?.[0] ?? []),
+    directors,
+  )
+  for (const { key, value } of servers) {
+    const login: Login | undefined = listed.find(({ address }) => address === value?.[0])?.login
+    if (login !== undefined) logins.set(key, login)
+  }
+  return logins
+}
+
+/** The name of a director may be in DNS, although HostName leads ssh elsewhere. */
+async function addTarget(
+  session: Session,
+  director: Draft['directors'][number],
+  login: Login | undefined,
+): Promise<Draft['directors'][number]> {
+  const target: string | undefined = login && (await findSshRoute(login, session.readSshConfig)).target
+  return target === undefined || target.toLowerCase() === login?.host.toLowerCase()
+    ? director
+    : { ...director, address: target }
 }

@@ -1,9 +1,23 @@
 /** Collects the evidence of a snapshot. */
 
+import {
+  describeDefect,
+  listChosen,
+  listServing,
+  type Pool,
+  type Server,
+  type SourceReport,
+  splitAddress,
+  type Traffic,
+} from '@lvs/checks/balancers'
+import { chooseTraffic } from '#balancers/traffic/select.ts'
+import { namesOf } from '#core/lists.ts'
 import { findLinks } from '#rules/rule-index.ts'
 import { groupRequests } from '#site/plan/address-index.ts'
-import type { Report } from '#wire/answer.ts'
+import type { Report, View } from '#wire/answer.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
+import { findLoss, intervals, ratePage } from '#wire/website-answers.ts'
+import type { Visit, WebsiteAnswer } from '#wire/websites.ts'
 import { findProgramOfTree } from '../hosts.ts'
 import type { OwnTree, Parts, Service, Vip } from '../parts.ts'
 import { findLimits, listActiveTrees, listSeen } from '../traffic.ts'
@@ -12,6 +26,7 @@ import {
   listWebsiteTraffic,
   makeUnknown,
   measureSilence,
+  readTraffic,
   type TrafficContext,
 } from './clients.ts'
 import {
@@ -25,9 +40,6 @@ import {
   toResult,
 } from './evidence.ts'
 import { indexFailovers } from './failovers.ts'
-import { listPoolEntries, listServerEntries } from './servers.ts'
-import { indexFailures, listHostSources } from './sources.ts'
-import { listVisitEntries } from './visits.ts'
 
 export function collectEvidence(snapshot: Snapshot, parts: Parts): Evidence {
   const reports = groupRequests(snapshot, parts.index)
@@ -132,4 +144,202 @@ function listRequests(service: Service, reports: readonly Report[], parts: Parts
       makeEntry({ path: 'direct', director: host, layer }, !problem),
     ),
   ]
+}
+
+/** Turns what a balancer knows about its servers into entries. */
+
+function listServerEntries(
+  tree: OwnTree,
+  context: TrafficContext,
+  services: ReadonlyMap<string, Service>,
+): KeyedEntry[] {
+  const { director, time } = context
+  const readServer = (server: Server, pool: Pool): Entry[] => {
+    const [key = ''] = pool.services
+    const covers: Coverage = { path: 'direct', director, layer: 'connection', pool: pool.name || key }
+    const detail: string | undefined = server.defect ? describeDefect(server.defect) : server.whyUnused
+    const entries: Entry[] = [
+      { source: 'health check', time, covers, detail, ...toResult(passesCheck(server, tree), 'no result') },
+    ]
+    if (!tree.balancer.proxy)
+      entries.push({ source: 'kernel', time, covers, ...toResult(isForwarded(server), 'not asked') })
+    const service: Service | undefined = services.get(key)
+    const { host: address = '', port = 0 } = splitAddress(server.address)
+    const answers: boolean | undefined = service?.findDirect({ address, port })?.answers
+    if (answers !== undefined) {
+      const own: Coverage = {
+        path: 'direct',
+        layer: service?.onlyConnects ? 'connection' : 'answer',
+        pool: covers.pool,
+      }
+      entries.push({ source: 'our request', time, covers: own, result: answers ? 'works' : 'fails' })
+    }
+    const traffic: Traffic | undefined = chooseTraffic(server.traffic)
+    const ofClients: Entry | undefined = traffic && readTraffic(traffic, context)
+    return ofClients
+      ? [...entries, { ...ofClients, covers: { ...ofClients.covers, pool: covers.pool } }]
+      : entries
+  }
+  return tree.pools.flatMap(pool =>
+    pool.servers.flatMap(server => readServer(server, pool).map(entry => ({ key: server.name, entry }))),
+  )
+}
+
+/** undefined for a server that is meant to have no clients. */
+function isForwarded({ inUse, whyUnused }: Server): boolean | undefined {
+  return whyUnused === 'missing' || whyUnused === 'weight 0' ? false : inUse === 'yes' || undefined
+}
+
+/** keepalived only shows its results in the IPVS table. If a proxy has no health checks, the agent has tried a connection. */
+function passesCheck(server: Server, { balancer }: OwnTree): boolean | undefined {
+  if (balancer.proxy) return server.alive === 'unknown' ? undefined : server.alive === 'yes'
+  return server.isUnchecked || server.isStray || server.isBackup ? undefined : isForwarded(server)
+}
+
+/** Sums up the servers of each pool, for its services. */
+function listPoolEntries(tree: OwnTree, { director, time }: TrafficContext): KeyedEntry[] {
+  return tree.pools.flatMap(pool => {
+    const covers: Coverage = { path: 'direct', director, layer: 'connection', pool: pool.name || undefined }
+    const results = pool.servers.map(each => passesCheck(each, tree))
+    const isKnown: boolean = results.length > 0 && !results.includes(undefined)
+    const passes: boolean | undefined = results.includes(true) || (isKnown ? false : undefined)
+    const entries: Entry[] = [{ source: 'health check', time, covers, ...toResult(passes, 'no result') }]
+    if (!tree.balancer.proxy)
+      entries.push({
+        source: 'kernel',
+        time,
+        covers,
+        result: listChosen(pool).length > 0 ? 'works' : 'fails',
+      })
+    return pool.services.flatMap(key => entries.map(entry => ({ key, entry })))
+  })
+}
+
+/** Lists the lasting sources of all hosts. */
+
+const agentName: string = 'the agent'
+/** One service needs no more entries to show that its sources fail. */
+const maxFailures: number = 10
+
+function listHostSources(snapshot: Snapshot, { directors, realServers }: Parts): HostSource[] {
+  const views = new Map(snapshot.views.map(each => [each.host, each]))
+  const reportsOf = Map.groupBy(snapshot.reports, ({ host }) => host)
+  const hosts = new Map([...directors, ...realServers].map(each => [each.name, each]))
+  return [...hosts].flatMap(([host, { agent }]) => {
+    const view: View | undefined = views.get(host)
+    const reports: readonly Report[] = reportsOf.get(host) ?? []
+    const ofTable: Report[] = reports.filter(({ check }) => check === 'check_ipvs_drift')
+    const unfinished: Report[] = reports.filter(({ problems }) =>
+      problems.some(({ rule }) => rule === 'not-checked'),
+    )
+    const sent: SourceReport[] = [view, ...(view?.programs ?? [])].flatMap(each => each?.sources ?? [])
+    return [
+      ...(agent.or(undefined) === undefined ? [] : [readChecks(agentName, agent.or(false), reports)]),
+      ...(view && ofTable.length > 0
+        ? [readChecks('the IPVS table', view.table !== undefined, ofTable)]
+        : []),
+      ...(view ? [readChecks('a check', unfinished.length === 0, unfinished)] : []),
+      ...sent,
+    ].map(each => ({ host, ...each }))
+  })
+}
+
+/** Returns the search for the sources that would show the clients of a service, but fail. */
+function indexFailures(
+  sources: readonly HostSource[],
+  { directors, findVip }: Parts,
+): (service: Service) => HostSource[] {
+  const failed = sources.filter(each => each.hidesRequests || (each.name === agentName && !each.isReadable))
+  const byHost = Map.groupBy(failed, ({ host }) => host)
+  return ({ vip, pools }) => {
+    if (failed.length === 0) return []
+    const { holders } = findVip(vip)
+    const hosts = new Set([
+      ...(holders.length > 0 ? holders : namesOf(directors)),
+      // Only with IPVS, the logs of the servers count.
+      ...pools.flatMap(pool => (pool.name === '' ? namesOf(listServing(pool)) : [])),
+    ])
+    return [...hosts].flatMap(host => byHost.get(host) ?? []).slice(0, maxFailures)
+  }
+}
+
+function readChecks(name: string, isReadable: boolean, reports: readonly Report[]): Omit<HostSource, 'host'> {
+  if (isReadable) return { name, isReadable, hasOwnAlarm: true }
+  const problems = reports.flatMap(each => each.problems)
+  const { text = 'it has no result', actions } =
+    problems.find(({ state }) => state === 'UNKNOWN') ?? problems[0] ?? {}
+  return { name, isReadable, hasOwnAlarm: true, reason: text, actions }
+}
+
+/** Turns our requests to websites into entries. Most answers come from earlier snapshots. */
+
+function listVisitEntries(
+  { websites, ended }: Snapshot,
+  findHolder: (vip: string) => string | undefined,
+): KeyedEntry[] {
+  const { visits = [], skipped = [], unreached = [] } = websites ?? {}
+  const failures = new Map(unreached.map(each => [`${each.service} ${each.standby}`, each.reason]))
+  const common = { source: 'our request', result: 'unknown', time: ended } as const
+  const readVisit = (visit: Visit, layer: 'answer' | 'certificate'): Entry => {
+    const { service, vip, standby, answer, isPaused } = visit
+    const covers: Coverage = {
+      path: standby ? 'direct' : 'VIP',
+      director: standby ?? findHolder(vip),
+      layer,
+      page: visit.path,
+    }
+    const detail: string | undefined = failures.get(`${service} ${standby}`)
+    if (isPaused) return { ...common, covers, reason: 'not asked', detail: 'its pool or its service is down' }
+    const entry: Entry = {
+      ...common,
+      covers,
+      ...(answer ? rateAnswer(visit, answer, layer, ended) : { reason: 'no result' }),
+    }
+    return detail === undefined || entry.result === 'fails'
+      ? entry
+      : { ...common, covers, reason: 'source failed', detail }
+  }
+  return [
+    ...visits.flatMap(visit =>
+      [
+        ...(visit.path === undefined ? [] : [readVisit(visit, 'answer')]),
+        ...(visit.path === undefined || visit.answer?.certificate ? [readVisit(visit, 'certificate')] : []),
+      ].map(entry => ({ key: visit.name, entry })),
+    ),
+    ...skipped.map(
+      ({ name, reason }): KeyedEntry => ({
+        key: name,
+        entry: {
+          ...common,
+          covers: { path: 'VIP', layer: 'answer' },
+          reason: reason === 'limit' ? 'no result' : 'not asked',
+          detail: reason,
+        },
+      }),
+    ),
+  ]
+}
+
+/** A good answer expires if a turn to repeat it was missed, and at a reload or a failover. A bad one lasts until a better one comes. */
+function rateAnswer(
+  visit: Visit,
+  answer: WebsiteAnswer,
+  layer: 'answer' | 'certificate',
+  now: number,
+): Pick<Entry, 'result' | 'reason' | 'detail' | 'time'> {
+  const { certificate, failure, status } = answer
+  const isPage: boolean = layer === 'answer'
+  const { time, generation } = (isPage && answer.page) || answer
+  const end: number =
+    isPage || !certificate || certificate.isForeign ? Number.POSITIVE_INFINITY : certificate.end
+  const detail: string | undefined = isPage ? (failure ?? `status ${status}`) : undefined
+  const rating = isPage || !certificate ? ratePage(visit) : findLoss(visit) || end < time ? 'bad' : 'good'
+  if (rating === 'bad') return { result: 'fails', time, detail }
+  if (rating === 'unproven') return { result: 'unknown', reason: 'never worked', time, detail }
+  if (isPage && answer.hasWorked && Number(status) >= 400)
+    return { result: 'unknown', reason: 'refused', time, detail }
+  const isOld: boolean = now - time > 2 * intervals[isPage ? 'page' : 'certificate']
+  return isOld || generation !== visit.generation || end < now
+    ? { result: 'unknown', reason: 'expired', time, detail }
+    : { result: 'works', time, detail }
 }

@@ -1,13 +1,31 @@
 /** The sentence and the step of a problem may depend on the other problems. Its state does not. */
 
-import { type Action, elsewhere, fix, type Hint, inspect, orElse } from '@lvs/checks/core'
-import { joinWords } from '@lvs/plugin/text'
-import type { Parts } from '../parts.ts'
-import { type Problem, shareService } from '../problem.ts'
-import { addComparison } from './compare-directors.ts'
-import { comparePools } from './compare-pools.ts'
+import {
+  findBalancer,
+  isUsable,
+  listPoolNames,
+  listServing,
+  type OwnProgram,
+  type Server,
+} from '@lvs/checks/balancers'
+import {
+  type Action,
+  elsewhere,
+  fix,
+  type Hint,
+  inspect,
+  isOfLoopback,
+  orElse,
+  parseEndpoint,
+  unique,
+} from '@lvs/checks/core'
+import { joinWords, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
+import { hasTrait } from '#rules/rule-index.ts'
+import { findProgram } from '../hosts.ts'
+import type { Director, Parts, Service } from '../parts.ts'
+import { isOfWebsite, type Problem, shareService } from '../problem.ts'
 import { findStepDown } from './local-effects.ts'
-import { addProxyFix } from './proxy-errors.ts'
 import { adviseOnExpiry } from './renewals.ts'
 
 export function advise(problem: Problem, all: readonly Problem[], parts: Parts): Problem {
@@ -64,4 +82,172 @@ function adviseOnLeader(problem: Problem, all: readonly Problem[]): Hint {
     `${lost.host} cannot use ${names}. If the writable server still runs there, repair the way to it, and promote no other`,
   )
   return [check, ...problem.actions.slice(0, 1).map(orElse)]
+}
+
+/** Names the director behind a failing service, and how the others answer. */
+function addComparison(problem: Problem, all: readonly Problem[], parts: Parts): Problem {
+  const [service] = problem.services ?? []
+  if (problem.state === 'UNKNOWN' || service === undefined) return problem
+  // Nothing shows that the directors serve it themselves.
+  if (service.direct.length === 0 && parts.directors.every(({ sockets }) => sockets.length === 0))
+    return problem
+  const compared: string | undefined = compareDirectors(problem, service, all, parts)
+  if (compared === undefined) return problem
+  const comparison: string = compared + describeProgram(problem, service, parts)
+  return { ...problem, text: say`${problem.text}; ${comparison}`, values: { ...problem.values, comparison } }
+}
+
+/** What the holder knows about a failing service: the last error of its program, or else where that sends the clients. */
+function describeProgram({ rule, values }: Problem, { key, vip, branches }: Service, parts: Parts): string {
+  if (hasTrait(values.reason ?? rule, 'certificate')) return ''
+  const holder = parts.findDirector(parts.findVip(vip).holders[0])
+  const program = findProgram(holder, key)
+  if (program?.error !== undefined && !values.namesCause)
+    return `. ${program.name} on ${holder?.name} has logged: ${program.error.text}`
+  const [pool, other] = branches.find(({ director }) => director === holder?.name)?.pools ?? []
+  const names: string[] = pool === undefined ? [] : namesOf(listServing(pool))
+  return names.length === 0 || other ? '' : `. ${program?.name} sends the clients to ${joinWords(names, 3)}`
+}
+
+/** `d1 holds the VIP, but d2 answers well`; undefined for a virtual server, and unless exactly one director holds it. */
+function compareDirectors(
+  { rule, values, hasOwnFix }: Problem,
+  service: Service,
+  problems: readonly Problem[],
+  { findVip, findDirector }: Parts,
+): string | undefined {
+  const [holder, ...more] = findVip(service.vip).holders
+  if (service.scheduler !== undefined || holder === undefined || more.length > 0) return undefined
+  const reason = values.reason ?? rule
+  const start = `${holder} holds the VIP`
+  if (hasTrait(reason, 'of database')) return undefined
+  // The direct requests have no limit for their time, and they need no writes.
+  if (reason === 'slow' || reason === 'read-only' || reason === 'writes-refused') return start
+  const { socket } = findDirector(holder)?.sockets.find(({ key }) => key === service.key) ?? {}
+  if (
+    socket !== 'VIP only' &&
+    socket !== 'closed' &&
+    service.direct.some(({ host, problem }) => host === holder && !problem)
+  )
+    return `${start}, and answers well at its own address`
+  const others = service.direct.filter(({ host }) => host !== holder)
+  const well = others.flatMap(({ host }) => (service.answersOn(host).or(false) ? host : []))
+  if (well.length > 0) return `${start}, but ${withVerb(well, 'answers', 'answer', 3)} well`
+  const failed = others.filter(({ host }) => !service.answersOn(host).or(true))
+  const alike = failed.flatMap(({ host, problem }) => (problem?.rule === reason ? host : []))
+  const isOfAnswer: boolean = ['status', 'broken-off', 'no-answer', 'content'].includes(`${reason}`)
+  const outlook: string = isOfAnswer && !hasOwnFix ? ', so a failover would not help' : ''
+  if (alike.length > 0)
+    return `${start}, and ${withVerb(alike, 'fails', 'fail', 3)} in the same way${outlook}`
+  const unready = problems.filter(
+    each => each.values.role === 'standby' && !isOfWebsite(each) && each.services?.has(service),
+  )
+  const failing = unique([...failed, ...unready].map(({ host }) => host))
+  return failing.length === 0 ? start : `${start}, and ${withVerb(failing, 'fails', 'fail', 3)} too`
+}
+
+/** A proxy may have logged why the requests fail. If the fix is on the proxy, nobody needs to look at its back ends. */
+
+/** An error that is so much older than the last failure belongs to another fault. That of our last request is one check old. */
+const maxLeadSeconds: number = 90
+
+function addProxyFix(problem: Problem, parts: Parts): Problem {
+  const { rule, place, traffic, values, services: [service] = [] } = problem
+  const failure = traffic?.kind === 'failed' ? traffic.harm.failure : undefined
+  const status = values.defect === 'invalid answers' ? 502 : (failure?.code ?? values.status)
+  // With `status`, the proxy has only passed on the answer of a server.
+  if (service === undefined || status === undefined || failure?.kind === 'status') return problem
+  const host =
+    traffic?.tree.director ?? (place === 'director' ? problem.host : parts.findVip(service.vip).holders[0])
+  const program = findProgram(parts.findDirector(host), service.key)
+  if (program === undefined) return problem
+  const logged: string = findOwnError(problem, service, program) ?? ''
+  const found = findBalancer(program.name).errorFixes?.find(
+    each => each.status === status && (each.error?.test(logged) ?? failure?.kind === 'proxy'),
+  )
+  if (found === undefined) return problem
+  const step = elsewhere(fix(`On ${host}, ${found.change}. Then reload ${program.name}`, program.reload))
+  const others: string[] = service.branches.flatMap(({ director }) => (director === host ? [] : director))
+  const repeat = others.length === 0 ? [] : [elsewhere(fix(`Check the same on ${joinWords(others, 3)}`))]
+  // The other rules quote the log themselves.
+  const lacksQuote: boolean = rule === 'website-failed' || rule === 'back-end-down'
+  return {
+    ...problem,
+    text: lacksQuote ? say`${problem.text}. ${program.name} has logged: ${logged}` : problem.text,
+    actions: problem.confirmation ? [step, problem.confirmation] : [step, ...repeat],
+    hasOwnFix: true,
+  }
+}
+
+/** All websites of a proxy may share one log. */
+function findOwnError(
+  { about, traffic }: Problem,
+  service: Service,
+  { error }: OwnProgram,
+): string | undefined {
+  if (error === undefined || error.seconds > (traffic?.harm.lastSeen ?? 0) + maxLeadSeconds) return undefined
+  const names: string[] = about.websites?.map(each => each.replace(/\/.*/, '')) ?? []
+  const named = service.websites.filter(website => website.names.some(each => names.includes(each)))
+  const pools = new Set(about.pools ?? listPoolNames(named.length > 0 ? named : service.websites))
+  return error.pools?.some(each => pools.has(each)) === false ? undefined : error.text
+}
+
+/** Compares what the directors report about the same back ends. */
+
+function comparePools(problem: Problem, all: readonly Problem[], parts: Parts): Problem {
+  if (problem.hasOwnFix) return problem
+  const identify = ({ servers = new Set(), values }: Problem): string => `${[...servers]} ${values.cause}`
+  // Only the holder knows who serves the clients.
+  const { text } =
+    all.findLast(
+      each => each.rule === problem.rule && each.values.isHeld && identify(each) === identify(problem),
+    ) ?? problem
+  return comparePoolAcrossDirectors({ ...problem, text }, parts)
+}
+
+/** If another director has these back ends, they work, and the fault lies on the way to them. */
+function comparePoolAcrossDirectors(problem: Problem, { directors, trees, findDirector }: Parts): Problem {
+  const { host, servers = new Set(), about, values, rule } = problem
+  const select = (director: Director | undefined): Server[] =>
+    trees
+      .filter(each => each.director === director?.name)
+      .flatMap(({ pools }) =>
+        pools.filter(({ services }) => services.some(key => about.services?.includes(key))),
+      )
+      .filter(({ name }) => about.pools?.includes(name) ?? true)
+      .flatMap(pool => pool.servers.filter(({ name }) => servers.has(name)))
+  const here: Server | undefined = select(findDirector(host)).find(({ alive }) => alive === 'no')
+  const witnesses: Director[] = directors.filter(each => {
+    const seen: Server[] = each.name === host ? [] : select(each)
+    return seen.length > 0 && seen[rule === 'no-back-end' ? 'some' : 'every'](isUsable)
+  })
+  if (witnesses.length === 0) return problem
+  const names: string[] = namesOf(witnesses)
+  const loss: string = values.isHeld
+    ? ''
+    : rule === 'no-back-end'
+      ? `, but ${host} would not serve after a failover`
+      : `, but a failover to ${host} would lose ${plural(servers.size, 'it', 'them')}`
+  const there: Server | undefined = select(witnesses[0]).find(({ name }) => name === here?.name)
+  const { host: target = '127.0.0.1', port } = parseEndpoint(here?.address ?? '') ?? {}
+  // Each director has its own loopback.
+  if (here === undefined || there === undefined || target === 'localhost' || isOfLoopback(target))
+    return {
+      ...problem,
+      text: say`${problem.text}. ${withVerb(names, 'does', 'do', 3)} not have this fault${loss}`,
+    }
+  const isSame: boolean = there.address === here.address
+  const evidence: string = isSame
+    ? `${withVerb(names, 'still reaches', 'still reach', 3)} ${plural(servers.size, 'it', 'them')}`
+    : `On ${joinWords(names, 3)}, ${there.name} is ${there.address}, and is up`
+  const test: string = `lvs-checks check_vip_service --tcp -H ${quoteWord(target)} -p ${port}`
+  const action: Action = isSame
+    ? inspect(`Find out why only ${names[0]} reaches it. Test the way`, test)
+    : { kind: 'fix', text: `Give ${there.name} the same address as on ${names[0]}` }
+  return {
+    ...problem,
+    text: say`${problem.text}. ${evidence}${loss}`,
+    values: { ...values, witnesses: names.join(' ') },
+    actions: isSame && here.contrast ? problem.actions : [action],
+  }
 }

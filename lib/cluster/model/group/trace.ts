@@ -1,8 +1,11 @@
 import { unique } from '@lvs/checks/core'
-import { findRule, hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
-import type { Parts } from '../parts.ts'
-import { type Problem, places } from '../problem.ts'
-import { type CauseLink, linkCauses, type Need } from './link-causes.ts'
+import { isNamed, type Part } from '@lvs/checks/rules'
+import { severity } from '@lvs/plugin'
+import { findRule, hasTrait, isMisreading, isMistakeInFile } from '#rules/rule-index.ts'
+import type { Subjects } from '#site/plan/address-index.ts'
+import type { Parts, Service } from '../parts.ts'
+import { doClientsNotice, findBasis, isOutage, type Problem, places } from '../problem.ts'
+import { doOverlap, Graph, isShared, type Node } from './graph.ts'
 
 interface Origin {
   /** The problems that nothing else explains. Such a problem is its own cause. */
@@ -86,4 +89,259 @@ function fill(needs: readonly Need[], counts: (link: CauseLink) => boolean): Cau
     used.push(whole.length > 0 ? whole : links)
   }
   return needs.length === 0 ? undefined : used.flat()
+}
+
+/** A problem on something that a symptom depends on. */
+interface CauseLink {
+  readonly cause: Problem
+  /** `none`: its rule says that it cannot be the cause. */
+  readonly certainty: 'certain' | 'possible' | 'none'
+  /** It only explains the share of these real servers. */
+  readonly servers?: ReadonlySet<string>
+}
+
+/** A problem needs a cause for each of its services or VIPs. It is explained if all of them have one. */
+interface Need {
+  readonly links: readonly CauseLink[]
+  /** Each of these real servers needs a cause, unless one cause concerns them all. */
+  readonly servers: ReadonlySet<string>
+}
+
+/** A problem of these parts only hurts the real servers that it names. */
+const ofSomeServers: readonly Part[] = [
+  ...(['host', 'program', 'delivery', 'tunnel', 'gateway'] as const),
+  ...(['way', 'health check', 'member', 'answers', 'other'] as const),
+]
+/** A problem of these parts hurts all VIPs, even if it names one. */
+const forAllVips: readonly Part[] = ['host', 'reach', 'way', 'health check', 'gateway']
+/** Services and VIPs of one host. A broken agent must not keep the judge busy, so its further symptoms get no cause. */
+const maxFollowed = 5_000
+
+/** Finds the possible causes of each problem. */
+function linkCauses(problems: readonly Problem[], parts: Parts): Map<Problem, Need[]> {
+  const graph = new Graph(parts)
+  const located = new Map<string, Problem[]>()
+  const keyOf = (part: Part, host: string | undefined) => (host === undefined ? part : `${part}/${host}`)
+  for (const each of problems)
+    for (const part of listBroken(each))
+      for (const host of isShared(part) ? [undefined] : [each.host, each.peer ?? []].flat())
+        located.getOrInsert(keyOf(part, host), []).push(each)
+  const findAt = ({ part, hosts = [] }: Node) =>
+    (isShared(part) ? [undefined] : hosts).flatMap(host => located.get(keyOf(part, host)) ?? [])
+  const naming = problems.filter(({ explains }) => explains?.length)
+  const unhealthy = new Set(
+    problems.flatMap(({ shows, servers = [] }) =>
+      shows === 'member' || shows === 'pool' ? [...servers] : [],
+    ),
+  )
+  const findMisreadings = indexMisreadings(problems)
+  const followed = new Map<string, number>()
+
+  const findNeeds = (symptom: Problem): Need[] => {
+    const named = naming.filter(cause => cause !== symptom && isNamed(cause, symptom))
+    if (symptom.shows === undefined && named.length === 0 && symptom.peer === undefined) return []
+    const before = followed.get(symptom.host) ?? 0
+    if (before >= maxFollowed) return []
+    const shares = listShares(symptom)
+    followed.set(symptom.host, before + shares.length)
+    return shares.map(share => {
+      const subjects = graph.complete(share)
+      const nodes = listNodes(symptom, subjects, unhealthy, graph)
+      const links = [
+        ...nodes.flatMap(node =>
+          findAt(node)
+            .filter(cause => liesOn(node, cause, symptom, parts))
+            .map(cause => linkAt(node, cause, symptom)),
+        ),
+        ...named.flatMap(cause => linkByName(cause, symptom, subjects) ?? []),
+        ...findMisreadings(symptom, share).flatMap(cause => linkMisreading(cause, symptom) ?? []),
+      ]
+      const fitting = symptom.rule === 'wrong-source' ? links.filter(skipsDirector) : links
+      return { links: fitting, servers: listNeeded(symptom, subjects, parts) }
+    })
+  }
+  return new Map(problems.map(each => [each, findNeeds(each)]))
+}
+
+/** The server has answered, so only a way back that skips the director explains a wrong source address. */
+function skipsDirector({ cause: { breaks = [] } }: CauseLink): boolean {
+  return breaks.includes('gateway')
+}
+
+/** The parts on which a problem lies. */
+function listBroken(problem: Problem): Set<Part> {
+  const { breaks, state, check, rule, peer, place } = problem
+  const parts = new Set(breaks)
+  if (peer === undefined && isMistakeInFile(check, rule)) parts.add('file')
+  if (state === 'UNKNOWN' || place === 'service') return parts
+  if (place === 'VIP') return breaks === undefined ? parts.add('VIP') : parts
+  const { vips, services, servers, instances, trackers } = problem
+  // No service depends on a backup, or on a line outside the blocks of instances and servers.
+  const isAside =
+    check === 'check_keepalived_config' && !(vips ?? services ?? servers ?? instances ?? trackers)
+  return isAside ? parts : parts.add('other')
+}
+
+/** A problem about real servers is explained server by server, and any other one by service or by VIP. */
+function listShares(symptom: Problem): Subjects<Service>[] {
+  const { servers, services, vips } = symptom
+  if (servers !== undefined) return [symptom]
+  if (services?.size)
+    return [...services].map(service => ({
+      ...symptom,
+      services: new Set([service]),
+      vips: service.vip === undefined ? vips : new Set([service.vip]),
+    }))
+  return vips === undefined ? [symptom] : [...vips].map(vip => ({ ...symptom, vips: new Set([vip]) }))
+}
+
+/**
+ * The part that a symptom shows, and all that it depends on.
+ * @param unhealthy real servers that fail their health checks
+ */
+function listNodes(
+  { shows: part, host, place }: Problem,
+  subjects: Subjects<Service>,
+  unhealthy: ReadonlySet<string>,
+  graph: Graph,
+): Node[] {
+  if (part === undefined) return []
+  const hosts = place === 'service' ? [...(subjects.servers ?? [])] : [host]
+  const nodes = [...graph.walk({ part, hosts, subjects, isCertain: true })]
+  if (part !== 'reach' && part !== 'agent') return nodes
+  // If the directors do not reach a real server either, the way from the monitoring host is not the cause.
+  return nodes.filter(node => (unhealthy.has(host) ? node.hosts === hosts : node.isCertain))
+}
+
+/** True if a problem of this part is about the same things as the symptom. */
+function liesOn({ part, subjects }: Node, cause: Problem, symptom: Problem, { findVip }: Parts): boolean {
+  // Two symptoms of one part do not explain each other.
+  if (cause.shows === symptom.shows || isNamed(symptom, cause)) return false
+  if (part === 'file') return canCause(cause, symptom)
+  // Neither a standby nor a difference between two files matters while a director has the VIP.
+  const isSafe = (vip: string) =>
+    findVip(vip).holders.length > 0 &&
+    (cause.peer !== undefined || !findVip(vip).holders.includes(cause.host))
+  if (part === 'holder' && cause.place === 'director' && subjects.vips?.values().every(isSafe)) return false
+  if (subjects.trackers === undefined && needsKnownTracker(cause, symptom)) return false
+  // The instances of a problem already tell which VIPs need its interface or tracker.
+  const isTracked =
+    cause.place === 'director' &&
+    (part === 'interface' || part === 'tracker' || part === 'other') &&
+    (cause.instances === undefined || !isShared(symptom.shows))
+  return doOverlap(cause, subjects, [
+    'services',
+    ...(ofSomeServers.includes(part) ? (['servers'] as const) : []),
+    ...(forAllVips.includes(part) ? [] : (['vips', 'instances'] as const)),
+    ...(isTracked ? (['interfaces', 'trackers'] as const) : []),
+  ])
+}
+
+/** A mistake in a script only matters to what tracks it. But a grave one also explains an error in the log that names no script. */
+function needsKnownTracker(cause: Problem, symptom: Problem): boolean {
+  const { check, trackers, instances, state } = cause
+  if (check !== 'check_keepalived_config' || trackers === undefined || instances !== undefined) return false
+  return isShared(symptom.shows) || (state === 'WARNING' && findBasis(cause) === 'lint')
+}
+
+function canCause({ check, rule, state, trackers }: Problem, { variant, values }: Problem): boolean {
+  // keepalived runs with a small mistake in its file. And no mistake sends it SIGKILL.
+  if (variant === 'service-failed')
+    return state === 'CRITICAL' && !String(values.logged).includes('status=9/KILL')
+  // keepalived has lines of their own for the small mistakes of scripts that its parser does not notice.
+  const isOfScript: boolean = state === 'WARNING' && trackers !== undefined
+  return variant !== 'config-error' || !isOfScript || findRule(check, rule)?.silence === undefined
+}
+
+function linkAt({ part, isCertain }: Node, cause: Problem, symptom: Problem): CauseLink {
+  const servers = ofSomeServers.includes(part) ? cause.servers : undefined
+  if (part === 'other' && cause.breaks?.includes('other') === false) return { cause, certainty: 'none' }
+  // A notify script is not tracked.
+  const isUntracked = part === 'tracker' && cause.trackers === undefined && symptom.shows !== 'tracker'
+  const isForeseen = part === 'other' && doClientsNotice(cause) && doClientsNotice(symptom)
+  if ((isCertain && !isUntracked) || isForeseen) return { cause, certainty: 'certain', servers }
+  // If only some real servers fail, a problem of the whole director is an unlikely cause.
+  return {
+    cause,
+    certainty: symptom.servers !== undefined && servers === undefined ? 'none' : 'possible',
+    servers,
+  }
+}
+
+/** For the effects that a rule names itself. */
+function linkByName(cause: Problem, effect: Problem, subjects: Subjects<Service>): CauseLink | undefined {
+  // The model has compared their pools and servers already.
+  if (hasTrait(effect.rule, 'of traffic')) return { cause, certainty: 'certain' }
+  const isAboutServers =
+    cause.servers !== undefined && subjects.servers !== undefined && effect.place !== 'VIP'
+  const isOfHost = ({ place, peer }: Problem) =>
+    (place === 'director' || place === 'real server') && peer === undefined
+  const staysOnHost =
+    effect.place === 'real server' ||
+    (isOfHost(cause) && isOfHost(effect) && !isShared(effect.shows) && !isAboutServers)
+  // A real server may fail on one port only.
+  if (cause.place === 'service' && effect.place === 'service' && effect.servers === undefined)
+    return undefined
+  if (staysOnHost && cause.host !== effect.host) return undefined
+  if (!doOverlap(cause, subjects, isAboutServers ? ['servers'] : ['vips', 'instances'])) return undefined
+  return { cause, certainty: 'certain', servers: isAboutServers ? cause.servers : undefined }
+}
+
+function linkMisreading(cause: Problem, difference: Problem): CauseLink | undefined {
+  if (isNamed(difference, cause)) return undefined
+  return { cause, certainty: cause.state === 'CRITICAL' ? 'certain' : 'possible' }
+}
+
+function listNeeded(
+  symptom: Problem,
+  { services = new Set() }: Subjects<Service>,
+  { index }: Parts,
+): ReadonlySet<string> {
+  // A scheduler that hashes sends all connections of one client to the same real server.
+  const isSpread = [...services].every(({ scheduler = '' }) => !/^[smd]h$|^lblc/.test(scheduler))
+  const needsAll =
+    (isOutage(symptom) && isSpread) || (symptom.shows === 'pool' && symptom.servers === undefined)
+  return needsAll
+    ? new Set([...services].flatMap(each => index.serversOf(each)))
+    : (symptom.servers ?? new Set())
+}
+
+/**
+ * Returns a search for the mistakes in one file that may make it differ from the other: keepalived loses what it cannot read.
+ * A lesser mistake does not count, because it would hide the difference.
+ */
+function indexMisreadings(
+  problems: readonly Problem[],
+): (difference: Problem, share: Subjects<Service>) => Problem[] {
+  const ofHost = Map.groupBy(
+    problems.filter(({ check, rule, peer }) => peer === undefined && isMisreading(check, rule)),
+    ({ host }) => host,
+  )
+  const listOwn = (host: string, other: string, share: Subjects<Service>): Problem[] => {
+    const [here = [], there = []] = [host, other].map(name =>
+      ofHost.get(name)?.filter(each => concerns(each, share)),
+    )
+    return here.filter(({ rule }) => !there.some(each => each.rule === rule))
+  }
+  return ({ host, peer, state, values: { missingFrom } }, share) =>
+    peer === undefined
+      ? []
+      : [
+          ...(missingFrom === 'peer' ? [] : listOwn(host, peer, share)),
+          ...(missingFrom === 'own' ? [] : listOwn(peer, host, share)),
+        ].filter(each => severity(each.state) <= severity(state))
+}
+
+/** A mistake stays in its block, unless its rule says otherwise. */
+function concerns(mistake: Problem, share: Subjects<Service>): boolean {
+  if ('leavesBlock' in (findRule(mistake.check, mistake.rule) ?? {})) return true
+  const isOfInstance = ({ instances, services }: Subjects<Service>) =>
+    instances !== undefined && services === undefined
+  const isInBlock = ({ instances, services }: Subjects<Service>) => (instances ?? services) !== undefined
+  return (
+    isInBlock(mistake) &&
+    isInBlock(share) &&
+    isOfInstance(mistake) === isOfInstance(share) &&
+    doOverlap(mistake, share, ['instances', 'vips', 'services', 'servers'])
+  )
 }

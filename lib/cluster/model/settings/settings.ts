@@ -1,10 +1,10 @@
 /** The settings of all hosts of a look. Nothing is unpacked before somebody asks. */
 
-import { groupAlike, isInSubnet, orderBy, type Setting, type SettingKind } from '@lvs/checks/core'
+import { groupAlike, isInSubnet, networkOf, orderBy, type Setting, type SettingKind } from '@lvs/checks/core'
 import { formatCount } from '@lvs/plugin/text'
 import { clusterLimits } from '#core/limits.ts'
 import { namesOf } from '#core/lists.ts'
-import { markTime, wordOfSetting } from '#core/setting-values.ts'
+import { markTime, withoutChecksum, wordOfSetting } from '#core/setting-values.ts'
 import { compareSettings, type Identities } from '#parsers/settings/compare.ts'
 import type { Certificate } from '#wire/certificate.ts'
 import type { Occurrence } from '#wire/occurrences.ts'
@@ -17,7 +17,6 @@ import { identifyProblem } from '../occurrences/troubles.ts'
 import type { Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 import { isRuleOfDocker, withoutDerived } from './derived.ts'
-import { type Interfaces, pairInterfaces, renameInterfaces } from './interfaces.ts'
 
 export interface Comparison {
   readonly differences: readonly SectionDifference[]
@@ -317,4 +316,71 @@ function explainGap(section: Section | undefined): string {
     section.gap ??
     `the text is damaged, or the look exceeds the limit of ${formatCount(clusterLimits.settingsOfLook)} settings`
   )
+}
+
+/** Two equivalent hosts may have other names for their interfaces, such as eth0 and ens192. */
+
+interface Interfaces {
+  readonly links: readonly Setting[]
+  readonly addresses: readonly Setting[]
+}
+
+/** Maps the names of the first host to those of the second: by their networks, and the rest by their order. It omits equal names. */
+function pairInterfaces(first: Interfaces, second: Interfaces): Map<string, string> {
+  const own = new Set(listNames(first))
+  const others = new Set(listNames(second))
+  const pairs = new Map<string, string>()
+  const join = (name: string, other: string = ''): void => {
+    if (!own.has(name) || !others.has(other)) return
+    own.delete(name)
+    others.delete(other)
+    if (name !== other) pairs.set(name, other)
+  }
+  const byNetwork: Map<string, string> = mapNetworks(second)
+  for (const [network, name] of mapNetworks(first)) join(name, byNetwork.get(network))
+  for (const name of own) join(name, name)
+  if (own.size === others.size) for (const name of own) join(name, others.values().next().value)
+  // A common file may have a rule for each of both names.
+  for (const [name, other] of [...pairs]) if (!pairs.has(other)) pairs.set(other, name)
+  return pairs
+}
+
+function listNames({ links }: Interfaces): string[] {
+  return links.map(({ value }) => value).filter(name => name !== 'lo' && !name.startsWith('docker'))
+}
+
+/** The first interface in each network. A later one may only have a VIP. */
+function mapNetworks({ addresses }: Interfaces): Map<string, string> {
+  const names = new Map<string, string>()
+  for (const { value } of addresses) {
+    const [, address = '', prefix, name] = /^([\da-f.:]+)\/(\d{1,3}) on (\S+)$/.exec(value) ?? []
+    const network: string | undefined = name && networkOf(address, Number(prefix))
+    if (name && network) names.getOrInsert(network, name)
+  }
+  return names
+}
+
+/** A checksum covers the old name, so a value with one of these names loses it. */
+function renameInterfaces(all: readonly Setting[], names: ReadonlyMap<string, string>): Setting[] {
+  const rename = (field: string): string => {
+    let isNamed: boolean = false
+    // The name of a sysctl has eth0/5 for the VLAN eth0.5.
+    const renamed: string = field.replace(
+      /([\w-]+)([./]\d+)?/g,
+      (word, parent: string, vlan: string = '') => {
+        const whole: string | undefined = names.get(word.replace('/', '.'))
+        isNamed ||= whole !== undefined || names.has(parent)
+        if (whole === undefined) return (names.get(parent) ?? parent) + vlan
+        return field.startsWith('net.') ? whole.replace('.', '/') : whole
+      },
+    )
+    return isNamed ? withoutChecksum(renamed) : field
+  }
+  return all.map(each => ({
+    ...each,
+    name: rename(each.name),
+    value: rename(each.value),
+    label: each.label && rename(each.label),
+    block: each.block && renameInterfaces(each.block, names),
+  }))
 }

@@ -5,13 +5,15 @@ import { shareOf } from '@lvs/checks/balancers'
 import { addressesOf } from '@lvs/checks/core'
 import type { Basis } from '@lvs/checks/rules'
 import { hasTrait, isMisreading } from '#rules/rule-index.ts'
+import { isCurrent } from '#wire/occurrence-times.ts'
+import type { Occurrence } from '#wire/occurrences.ts'
+import type { Visit } from '#wire/websites.ts'
 import type { Entry } from '../evidence/evidence.ts'
 import type { Facts } from '../facts.ts'
 import type { Target } from '../fault.ts'
+import { identifyPage, identifyProblem } from '../occurrences/troubles.ts'
 import type { Director, Parts, Service, Vip } from '../parts.ts'
-import { findBasis, type Problem } from '../problem.ts'
-import { listUnused } from './unused.ts'
-import { findServedClients } from './unused-page.ts'
+import { findBasis, isOfWebsite, type Problem } from '../problem.ts'
 
 export type Support =
   | 'agrees' // one of its services fails
@@ -196,4 +198,99 @@ function isDisprovedOnStandby({ host, services, values }: Problem, facts: Facts)
     (lacksSocket && isHidden(service)) ||
     (lacksSocket && hasTrait(reason, 'absence') && facts.evidence.ofService(service.key).some(isOwnAnswer))
   return services.values().every(works)
+}
+
+/** The checks ask for the start page, but an API may never have had one. */
+
+/** Many real clients outweigh our failed request, but only if their log would show the same error. Returns their entry. */
+function findServedClients(problem: Problem, facts: Facts): Entry | undefined {
+  const {
+    rule,
+    servers,
+    values: { reason = rule, status = 0 },
+  } = problem
+  // With 502 to 504, the application has not answered.
+  const isOfApplication: boolean = hasTrait(reason, 'error answer') && status >= 400 && status < 502
+  if (!isOfApplication || servers !== undefined) return undefined
+  const records: Entry[][] = listRecords(problem, facts).map(all =>
+    all.filter(({ source, covers }) => source === 'real clients' && covers.layer === 'answer'),
+  )
+  const entries: Entry[] = records.flat()
+  if (entries.some(({ result, reason }) => result === 'fails' || reason === 'some fail')) return undefined
+  const served = records.map(own => own.find(({ result }) => result === 'works'))
+  // Our request may have met a server whose log nobody reads.
+  const isComplete: boolean = entries.every(
+    ({ result, reason }) => result === 'works' || reason === 'no visitors',
+  )
+  const earlier: Occurrence | undefined = findOccurrence('unused page', identifyPage(problem), facts)
+  if (records.length === 0 || (earlier === undefined && hasWorkedBefore(problem, facts))) return undefined
+  if (isComplete && !served.includes(undefined)) return served[0]
+  // The same failure does not become an outage because the visitors sleep.
+  return (
+    earlier && {
+      source: 'real clients',
+      result: 'works',
+      time: earlier.first,
+      covers: { path: 'VIP', layer: 'answer' },
+    }
+  )
+}
+
+function findOccurrence(
+  kind: Occurrence['kind'],
+  subject: string,
+  { snapshot }: Facts,
+): Occurrence | undefined {
+  return snapshot.sightings?.list.find(
+    each => each.kind === kind && each.subject === subject && isCurrent(each, snapshot.ended),
+  )
+}
+
+/** A service stores no answers. But if an earlier run lacked this problem, its page has worked. */
+function hasWorkedBefore(problem: Problem, facts: Facts): boolean {
+  if (isOfWebsite(problem) || facts.snapshot.sightings?.run === undefined) return false
+  const own: Occurrence | undefined = findOccurrence('problem', identifyProblem(problem), facts)
+  return own === undefined || own.before !== undefined
+}
+
+/** Empty for a page that matters, because the site file lists it, or because it has worked. */
+function listRecords(
+  { about, services = new Set() }: Problem,
+  { evidence, snapshot }: Facts,
+): (readonly Entry[])[] {
+  if (about.websites === undefined) {
+    const isStartPage = ({ request, pools, websites }: Service): boolean =>
+      request?.path === '/' && pools.length <= 1 && websites.length <= 1
+    return services.values().every(isStartPage) ? [...services].map(({ key }) => evidence.ofService(key)) : []
+  }
+  const names = new Set(about.websites)
+  const matters = ({ name, kind, answer }: Visit): boolean =>
+    names.has(name) && (kind === 'listed' || (answer?.hasWorked === true && Number(answer.status) >= 500))
+  return snapshot.websites?.visits.some(matters) ? [] : about.websites.map(evidence.ofWebsite)
+}
+
+/** Somebody may have left entries in the IPVS table long ago. Returns them, if the problem affects nothing else. */
+function listUnused(problem: Problem, parts: Parts): Service[] {
+  if (!parts.services.some(({ isUnused }) => isUnused)) return []
+  const affected: Service[] = listAffected(problem, parts)
+  return affected.every(({ isUnused }) => isUnused) ? affected : []
+}
+
+/** Empty if the problem may also affect something else than services, such as a director or a VIP of VRRP. */
+function listAffected({ services, servers, vips, place, breaks }: Problem, parts: Parts): Service[] {
+  const { directors, index } = parts
+  if (services?.size) return [...services]
+  // A real server that answers ARP takes the VIP away from all its services.
+  const isOfVip: boolean = place === 'VIP' || breaks?.includes('VIP') === true
+  const ofServers: Service[] =
+    servers === undefined || isOfVip || directors.some(({ name }) => servers.has(name))
+      ? []
+      : parts.services.filter(each => each.servers.some(({ address }) => servers.has(index.nameOf(address))))
+  if (!vips?.size) return ofServers
+  const isOnVip = ({ vip }: Service): boolean => vip === undefined || vips.has(vip)
+  if (ofServers.length > 0) return ofServers.filter(isOnVip)
+  const usesVrrp: boolean = directors.some(({ model }) =>
+    model.instances.some(each => each.vips.some(({ address }) => vips.has(address))),
+  )
+  return usesVrrp ? [] : parts.services.filter(isOnVip)
 }

@@ -1,15 +1,18 @@
-import { fitToDirectors, showSnat } from '@lvs/checks/advice'
+import { allowAbsent, fitToDirectors, showSnat } from '@lvs/checks/advice'
 import { formatLogCommand } from '@lvs/checks/balancers'
 import {
   type About,
   type Action,
+  addLastingSteps,
   daemon,
+  familyOf,
   fix,
   groupAlike,
   type Hint,
   inspect,
   mergeHints,
   orderBy,
+  repeatFor,
   shortenKey,
   unique,
 } from '@lvs/checks/core'
@@ -23,10 +26,8 @@ import { listSockets } from '#model/names.ts'
 import type { Problem } from '#model/problem.ts'
 import { lowerFirst } from '#predict/words.ts'
 import { hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
-import { adviseOnAbsentVip } from './absent-vip.ts'
 import type { Line } from './budget.ts'
 import { adviseCutOff } from './cut-off.ts'
-import { adviseOnStaleArp } from './stale-arp.ts'
 
 /** An action, for a reader who does not know where the check ran. */
 export interface NextStep extends Pick<Action, 'kind' | 'command' | 'isRollout'> {
@@ -343,4 +344,43 @@ function makeSteps(places: readonly PlaceToInspect[], first: string): NextStep[]
       true,
     ),
   )
+}
+
+/** A standby cannot find the files of every program that has failed to start. The holder shows that it listens on the VIP itself. */
+function adviseOnAbsentVip(problem: Problem, { findVip, findDirector, settings }: Cluster): Hint | undefined {
+  const { host, values, actions, services = [] } = problem
+  if (values.role !== 'standby' || values.reason !== 'service-down') return undefined
+  if (values.unit !== undefined || actions[0]?.command !== undefined) return undefined
+  const sysctls = settings.read(settings.of(host).sections.find(({ kind }) => kind === 'sysctl')) ?? []
+  const isForbidden = (vip: string): boolean =>
+    sysctls.some(({ name, value }) => name === `net.ipv${familyOf(vip)}.ip_nonlocal_bind` && value === '0')
+  const vips: string[] = [...services].flatMap(({ key, vip }) => {
+    const held = findDirector(findVip(vip).holders[0])?.sockets.find(each => each.key === key)
+    return vip !== undefined && held?.socket === 'VIP only' && isForbidden(vip) ? vip : []
+  })
+  return vips.length === 0 ? undefined : addLastingSteps([allowAbsent(vips, undefined)])
+}
+
+/** Routers and clients keep the MAC of a real server that has answered for a VIP, also after its fix. Returns an action for each holder. */
+function adviseOnStaleArp(
+  { cause, consequences }: Fault,
+  { findVip }: Cluster,
+): [host: string, action: Action][] {
+  if (cause.rule !== 'arp-answers') return []
+  const taken = consequences
+    .filter(({ rule }) => rule === 'realserver-answers' || rule === 'duplicate-on-holder')
+    .flatMap(({ host, vips = [], values: { interface: device } }) =>
+      device === undefined ? [] : [...vips].map(vip => ({ host, vip, device: `${device}` })),
+    )
+    // No usual program sends an unsolicited neighbour advertisement.
+    .filter(({ host, vip }) => familyOf(vip) === 4 && findVip(vip).holders.includes(host))
+  return [...Map.groupBy(taken, ({ host }) => host)].map(([host, own]) => {
+    const commands: string[] = [...Map.groupBy(own, ({ device }) => device)].map(([device, same]) =>
+      repeatFor(
+        unique(same.map(({ vip }) => quoteWord(vip))),
+        vip => `arping -U -c 2 -I ${quoteWord(device)} ${vip}`,
+      ),
+    )
+    return [host, fix('Correct the ARP caches of routers and clients', commands.join('; '))]
+  })
 }

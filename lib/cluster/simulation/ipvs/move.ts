@@ -1,11 +1,23 @@
-import type { DescribedModel } from '@lvs/checks/parsers'
-import type { Course, Director, Situation, VipCourse } from '@lvs/checks/simulation'
+import { isOfLoopback } from '@lvs/checks/core'
+import { type DescribedModel, findScheduler } from '@lvs/checks/parsers'
+import type { Course, Director, Load, Sample, Seconds, Situation, VipCourse } from '@lvs/checks/simulation'
 import type { ServiceCourse } from './course.ts'
 import { gatewaysOf } from './gateways.ts'
 import type { Leaders } from './holders.ts'
-import { serve } from './outcome.ts'
-import { countOpen, poolsOf, type SimulatedPool } from './pool.ts'
-import { takeOver } from './take-over.ts'
+import { failChecks, isOverloaded, serve } from './outcome.ts'
+import {
+  addressesOf,
+  countOpen,
+  type DirectorPool,
+  hasAlpha,
+  hasHealthCheck,
+  isDown,
+  isServing,
+  type Member,
+  poolsOf,
+  type SimulatedPool,
+} from './pool.ts'
+import { timeToAdmit, timeToNotice } from './timing.ts'
 import { translateKey } from './twins.ts'
 
 /** Clients go from one director to another. */
@@ -137,3 +149,175 @@ function cutOff(
   // The other director can translate the answers of connections that it has copies of, so their number is unknown.
   return { key: pool.key, vip: pool.vip, director, from, before, after, was, outcome: 'no way back', gateway }
 }
+
+type Effects = Omit<ServiceCourse, 'key' | 'vip' | 'director'>
+
+/**
+ * What the clients of a virtual server get from another director.
+ * @param old undefined if no director had them
+ * @param started if its keepalived has only just started: the seconds from then until it gets the clients
+ */
+function takeOver(old: DirectorPool | undefined, next: DirectorPool, started: Seconds | undefined): Effects {
+  const { after: before = [], outcome: was } = old ? serve(old.pool) : {}
+  const isUnchecked = started !== undefined || next.pool.block.haSuspend
+  const { pool, ...first } = isUnchecked
+    ? beginChecks(old?.pool, next, started)
+    : compare(old?.pool, next.pool)
+  const result = serve(pool)
+  const isFull =
+    result.outcome === 'served' && old && isOverloaded(pool, old.pool) && !isOverloaded(old.pool, old.pool)
+  const losses = old === undefined ? { broken: 0 } : countLosses(old, next, started !== undefined)
+  const isLost = result.outcome === 'missing' && old?.director.kernel !== undefined
+  return {
+    from: old?.director.name,
+    before,
+    was,
+    ...first,
+    ...result,
+    ...(isFull && { outcome: 'some refused', cause: 'threshold' }),
+    ...(isLost ? { broken: countOpen(old.pool.members) } : losses),
+  }
+}
+
+type First = { readonly pool: SimulatedPool } & Pick<ServiceCourse, 'wrong' | 'noticed' | 'cause' | 'quorum'>
+
+/** The director runs its own health checks, so its table counts. But it does not know that somebody has drained a real server. */
+function compare(old: SimulatedPool | undefined, pool: SimulatedPool): First {
+  const isDrained = (member: Member) =>
+    old !== undefined && member.real !== undefined && member.weight === 0 && !isDown(member, old)
+  const drained = new Set(addressesOf(old?.members.filter(isDrained) ?? []))
+  for (const { address } of old?.members.filter(isServing) ?? []) drained.delete(address)
+  const wrong = addressesOf(pool.members.filter(each => isServing(each) && drained.has(each.address)))
+  return { pool, wrong: wrong.length > 0 ? wrong : undefined }
+}
+
+/** The health checks of the director have not run yet. They will find what those of the other director have found. */
+function beginChecks(
+  old: SimulatedPool | undefined,
+  next: DirectorPool,
+  started: Seconds | undefined,
+): First {
+  const configured = poolsOf({ model: next.director.model }).get(next.pool.key) ?? next.pool
+  if (next.pool.isMissing && started === undefined) return { pool: next.pool }
+  const dead = new Set(old && addressesOf(old.members.filter(each => isDown(each, old))))
+  const isDead = (member: Member) => dead.has(member.address) && hasHealthCheck(member)
+  const settled = failChecks(configured, isDead)
+  const isAdmitted = (member: Member) => !hasAlpha(member)
+  const isGuessed = started !== undefined || next.director.table === undefined
+  const early = (isGuessed ? configured.members.filter(isAdmitted) : next.pool.members).filter(
+    each => isServing(each) && !each.isSorry,
+  )
+  // With ha_suspend, the checks only begin with the VIP.
+  const isSuspended = next.pool.block.haSuspend
+  const [first, lead] = isSuspended ? (['delayLoop', 0] as const) : (['warmup', started?.least ?? 0] as const)
+  const cause = isSuspended ? 'ha_suspend' : 'start'
+  const wrong = early.filter(isDead)
+  const waiting = settled.pool.members.filter(each => isServing(each) && !each.isSorry)
+  const isEmpty = early.length === 0 && waiting.length > 0
+  if (wrong.length === 0 && !isEmpty) return settled
+  const time = isEmpty ? timeToAdmit(waiting, first) : timeToNotice(wrong, first)
+  if (time !== undefined && time.most <= lead) return settled
+  const noticed = time && { least: Math.max(0, time.least - lead), most: time.most - lead }
+  return isEmpty
+    ? { ...settled, noticed, cause: waiting.some(isAdmitted) ? cause : 'alpha' }
+    : { ...settled, noticed, cause, wrong: addressesOf(wrong) }
+}
+
+type Losses = Pick<ServiceCourse, 'broken' | 'young' | 'loss'>
+type Uncopied = Readonly<Record<'idle' | 'busy', number>>
+
+/** Single copies can get lost. */
+const leastEnded = 3
+/** The counters of two directors differ by this share, because they are not read at the same moment. */
+const tolerance = 0.1
+
+/** The established connections of a virtual server that break if another director gets their packets. */
+function countLosses(old: DirectorPool, next: DirectorPool, isStarting: boolean): Losses {
+  const uncopied = countUncopied(old, next, isStarting)
+  const isLeft = ({ address, real }: Member): boolean =>
+    isOfLoopback(address) ||
+    ((old.director.addresses.includes(address) || real?.notifiesDown === true) &&
+      next.pool.members.every(each => each.address !== address))
+  const left = (old.director.kernel?.services && countOpen(old.pool.members.filter(isLeft))) ?? 0
+  return left > 0 && left >= (uncopied.broken ?? 0) ? { broken: left, loss: 'own server' } : uncopied
+}
+
+function countUncopied(old: DirectorPool, next: DirectorPool, isStarting: boolean): Losses {
+  const open = old.director.kernel?.services && countOpen(old.pool.members)
+  const isSynced = [old, next].every(({ director }) => director.model.global.syncDaemon !== undefined)
+  const isFailing = isSynced && !isStarting && isSyncFailing(old.director, next.director)
+  const isSloppy = next.director.kernel?.settings.sloppy_tcp === 1 && isHashed(next.pool)
+  if (isSloppy && choosesAlike(old.pool, next.pool)) return { broken: 0 }
+  if (isStarting || !isSynced || isFailing) {
+    const cause = isSloppy ? 'other hash' : isFailing ? 'sync fails' : isSynced ? 'start' : 'no sync'
+    // The copies from before the fault still count.
+    const lacking = isFailing ? findLacking(old, next) : undefined
+    return { broken: lacking ? lacking.idle + lacking.busy : open, loss: cause }
+  }
+  if (open === 0) return { broken: 0 }
+  const lacking = findLacking(old, next)
+  if (lacking === undefined) return {}
+  const loss = lacking.idle + lacking.busy > 0 ? 'not copied' : undefined
+  return { broken: lacking.idle, young: lacking.busy || undefined, loss }
+}
+
+/**
+ * IPVS copies each connection that ends, however short it was. So those prove whether copies arrive. Established ones do not:
+ * they are copied at their third packet, and then only at every 50th.
+ */
+function isSyncFailing({ kernel: sender }: Director, { kernel: receiver }: Director): boolean {
+  if (sender?.settings.sync_persist_mode === 1) return false
+  return (sender?.sample?.ended ?? 0) >= leastEnded && receiver?.sample?.endedCopies === 0
+}
+
+function findLacking(old: DirectorPool, next: DirectorPool): Uncopied | undefined {
+  const [own, other] = [old.director.kernel?.sample, next.director.kernel?.sample]
+  if (own === undefined || other === undefined) return undefined
+  if (own.hasFingerprints && other.hasFingerprints) return compareFingerprints(old.pool.load, next.pool.load)
+  return compareCounters(own, countOpen(old.pool.members), countOpen(next.pool.members))
+}
+
+function compareFingerprints(own: Load | undefined, other: Load | undefined): Uncopied {
+  const copies = new Set([other?.idle, other?.busy, other?.closed].flatMap(split))
+  const count = (text: string | undefined) => split(text).filter(each => !copies.has(each)).length
+  return { idle: count(own?.idle), busy: count(own?.busy) }
+}
+
+function split(text = ''): string[] {
+  const length = Math.floor(text.length / fingerprintLength)
+  return Array.from({ length }, (_, at) => text.slice(at * fingerprintLength, (at + 1) * fingerprintLength))
+}
+
+/** Of a long list, the two directors have read different parts. The copies should be at least as many as the idle connections. */
+function compareCounters(
+  { idleShare }: Sample,
+  open: number | undefined,
+  copies: number | undefined,
+): Uncopied | undefined {
+  if (open === undefined || copies === undefined) return undefined
+  const missing = Math.round(open * idleShare) - copies
+  // The root covers the chance in small numbers.
+  const idle = missing > open * tolerance + 3 * Math.sqrt(open) ? missing : 0
+  return { idle, busy: Math.max(0, open - copies - idle) }
+}
+
+/** The real server depends only on the addresses in the packet. */
+function isHashed({ scheduler, members }: SimulatedPool): boolean {
+  return (
+    findScheduler(scheduler).hashes !== undefined ||
+    members.filter(each => each.weight !== undefined).length === 1
+  )
+}
+
+/** Schedulers with a hash fill their buckets in the order of the kernel's list. */
+function choosesAlike(one: SimulatedPool, other: SimulatedPool): boolean {
+  const describe = ({ scheduler, block, members }: SimulatedPool) =>
+    [
+      scheduler,
+      block.flags.toSorted(),
+      members.flatMap(({ address, weight }) => (weight === undefined ? [] : `${address} ${weight}`)),
+    ].join()
+  return describe(one) === describe(other)
+}
+
+const fingerprintLength = 4

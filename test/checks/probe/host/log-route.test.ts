@@ -1,7 +1,7 @@
 /** The cases that journal.slow.test.ts cannot play: its hosts have neither a syslog daemon nor a new systemd. */
 import { expect, test } from 'vitest'
+import { findLogRoute } from '../../../../lib/checks/probe/host/keepalived-log.ts'
 import type { Keepalived } from '../../../../lib/checks/probe/host/keepalived-process.ts'
-import { findLogRoute } from '../../../../lib/checks/probe/host/log-route.ts'
 import { failure, success } from '../../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../../lib/checks/probe/probes.ts'
 import type { Gap } from '../../../../lib/plugin/result/gap.ts'

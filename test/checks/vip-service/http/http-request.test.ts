@@ -5,7 +5,7 @@ import {
   formatUrl,
   type HttpHop,
   nextStep,
-} from '../../../../lib/checks/vip-service/http/gather/http-request.ts'
+} from '../../../../lib/checks/vip-service/http/gather/gather.ts'
 import { addressOf, portOf } from '../../../../lib/checks/vip-service/http/request.ts'
 import { httpGiven } from '../../../support/vip-service.ts'
 

@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest'
 import type { Pool, Server } from '../../../../lib/checks/balancers/tree.ts'
-import { listBackEndPorts, listPassedOn } from '../../../../lib/cluster/commands/init/pools.ts'
+import {
+  listBackEndPorts,
+  listPassedOn,
+  selectUnusedPools,
+} from '../../../../lib/cluster/commands/init/draft.ts'
 import { renderSite } from '../../../../lib/cluster/commands/init/render.ts'
-import { selectUnusedPools } from '../../../../lib/cluster/commands/init/unused-pools.ts'
 import { readSite } from '../../../../lib/cluster/site/file/read-site.ts'
 import { dead, follower, makePool } from '../../../checks/balancers/trees.ts'
 

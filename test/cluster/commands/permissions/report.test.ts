@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Host } from '../../../../lib/cluster/commands/permissions/grants.ts'
 import type { Lacks } from '../../../../lib/cluster/commands/permissions/lacks.ts'
-import { renderReport } from '../../../../lib/cluster/commands/permissions/report.ts'
+import { renderReport } from '../../../../lib/cluster/commands/permissions/permissions.ts'
 
 const nothing: Lacks = { programs: [], refusals: [], unseen: [], closed: [], noLog: false, processes: false }
 const debian: Host = {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { failure } from '../../../../lib/checks/probe/outcome.ts'
+import type { LastResult } from '../../../../lib/cluster/commands/setup/proof/prove.ts'
 import { type Agent, awaitResults, prove } from '../../../../lib/cluster/commands/setup/proof/prove.ts'
-import type { LastResult } from '../../../../lib/cluster/commands/setup/proof/results.ts'
 import { deafProbes, makeStore } from '../../../support/probes.ts'
 
 test('only a new OK proves an agent', async () => {

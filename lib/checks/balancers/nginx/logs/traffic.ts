@@ -15,15 +15,20 @@ import {
   type Watched,
   type WatchRequest,
 } from '../../proxy/proxy.ts'
+import type { NoteSource } from '../../source.ts'
+import type { LoggedRequest } from '../../traffic/logged-request.ts'
 import { attachTraffic, keyOfAll, keyOfServer } from '../../traffic/memory.ts'
-import type { Traffic } from '../../traffic/traffic.ts'
+import { hasHarm } from '../../traffic/past.ts'
+import { followRequests, type ReadLog } from '../../traffic/requests.ts'
+import { courseSeconds, slowMs, type Traffic } from '../../traffic/traffic.ts'
+import { type EarlierVisits, isHarmed, loadVisits } from '../../traffic/visitors/visits.ts'
 import { listPoolNames, type Website } from '../../tree.ts'
-import { chooseLogs, type UsableLog } from './ends.ts'
-import type { ErrorLine } from './failures.ts'
+import { chooseLogs, type EndsRequest, type LogEnd, readLogEnds, type UsableLog } from './ends.ts'
+import { type Ending, type ErrorLine, isServerError, prepareBreaks, prepareEndings } from './failures.ts'
+import type { AccessLine } from './format.ts'
 import { explainAmbiguous } from './obstacles.ts'
-import type { PoolNames } from './request-paths.ts'
-import { followLogs, type LogRequest } from './requests.ts'
-import type { NginxConfig, Site } from './sites.ts'
+import { type PoolNames, preparePaths, type RequestPath } from './request-paths.ts'
+import type { AccessLog, NginxConfig, Site } from './sites.ts'
 import { reportUnlogged } from './sources.ts'
 
 /** A block for port 80 that only redirects has the same name as its website. */
@@ -145,4 +150,147 @@ export async function readPortsTraffic(
     const traffic: Traffic | undefined = all.get(`${keys}`)
     return traffic === undefined ? [] : { keys, traffic: [traffic] }
   })
+}
+
+/** Turns the access logs into the traffic of some subjects. */
+
+interface LogRequest extends EndsRequest, Pick<ReadLog, 'name' | 'config' | 'isOfRealServer'> {
+  readonly poolNames: PoolNames
+  readErrors(): Promise<readonly ErrorLine[]>
+  /** The subjects for which a request counts. It may only use the status, the port and the upstream of the line. */
+  listKeys(paths: readonly RequestPath[], line: AccessLine, log: UsableLog): readonly string[]
+  /** The subjects that the log shows if it shows this one, although they may have had no request. */
+  listSiblings(key: string): readonly string[]
+}
+
+/** The User-Agent of our own checks, and of the usual health checks. */
+const ofCheck: RegExp =
+  /^(?:KeepAliveClient|check_\w+[ /]|lvs-checks\/|kube-probe\/|ELB-HealthChecker\/|GoogleHC\/|Consul Health Check|Blackbox.Exporter\/)/
+/** A limit that rejects more clients than these, and most of all, is too tight. */
+const maxLimited: number = 2
+
+interface Assigned {
+  readonly ways: readonly RequestPath[]
+  readonly keys: readonly string[]
+  readonly hasPool: boolean
+}
+
+interface Entry extends Assigned {
+  readonly line: AccessLine
+}
+
+async function followLogs(
+  request: LogRequest,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Map<string, Traffic>> {
+  const { name, config, isOfRealServer, logs } = request
+  const earlier: EarlierVisits = await loadVisits(
+    { name, isDelayed: logs.some(each => each.isDelayed) },
+    probes,
+    deadline,
+  )
+  const now: number = deadline.today()
+  let isReadable: boolean = logs.length > 0
+  const noteSource: NoteSource = report => {
+    isReadable &&= report.isReadable
+    request.noteSource(report)
+  }
+  const ends: LogEnd[] = await readLogEnds({ ...request, noteSource }, probes, { start: earlier.start, now })
+  const read = new Set<AccessLog>(ends.map(({ log }) => log.origin))
+  const bySubject = new Map<string, LogEnd[]>()
+  const entries: Entry[] = ends.flatMap(end => listEntries(end, read, bySubject, request))
+  const since = new Map<string, number>([...bySubject].map(([key, own]) => [key, findStart(own)]))
+  // An outage causes silence, so harm stays visible in an idle log.
+  const harmed = new Set(isReadable ? earlier.visits.filter(isHarmed).flatMap(({ keys }) => keys) : [])
+  const ofIdle: number = Math.max(earlier.start, ...ends.map(each => each.since))
+  for (const key of harmed)
+    for (const each of [key, ...request.listSiblings(key)]) since.getOrInsert(each, ofIdle)
+  if (since.size === 0) return new Map()
+  const errors: readonly ErrorLine[] = await request.readErrors()
+  const findEnding = prepareEndings(errors)
+  const findBreak = prepareBreaks(errors)
+  const endings = entries.map(({ line, ways }) =>
+    isServerError(line) ? findEnding(line, ways) : findBreak(line),
+  )
+  const ofLimit = isLimitTight(entries, endings) ? 'proxy' : 'deliberate'
+  const latest: number = since.values().reduce((one, other) => Math.max(one, other))
+  const requests: LoggedRequest[] = []
+  for (const [at, entry] of entries.entries()) {
+    const ending: Ending | undefined = endings[at]
+    const kind = ending === 'limited' ? ofLimit : ending === 'exhausted' ? 'proxy' : ending
+    if (kind === 'deliberate' && ending === 'limited') continue
+    // A deliberate error only counts for a lost page.
+    const keys: readonly string[] = kind === 'deliberate' ? [] : entry.keys
+    const { time, status, client, path, upstream } = entry.line
+    requests.push({
+      // On average, a request has ended in the middle of its second.
+      time: time % 1000 === 0 ? time + 500 : time,
+      keys: time >= latest ? keys : keys.filter(key => time >= (since.get(key) ?? 0)),
+      status,
+      // nginx limits the size of a body by default.
+      isOfProxy: upstream === '' || (entry.hasPool && !upstream && status === 413),
+      failure: kind === undefined || kind === 'deliberate' ? undefined : { kind, code: status },
+      ms: findTime(entry),
+      // No client is to blame if nginx lacks space or connections, so each such request counts as a visitor.
+      client: ending === 'exhausted' ? `${time} ${at}` : client,
+      path,
+    })
+  }
+  const hasOwn: boolean = ends.some(({ log }) => log.lineFormat.groups.agent === undefined)
+  const all = await followRequests(
+    { name, config, isOfRealServer, requests, since, earlier, hasOwn },
+    probes,
+    deadline,
+  )
+  const isIdle: boolean = requests.every(({ time }) => now - time > courseSeconds * 1000)
+  return isIdle && !all.values().some(({ past }) => past?.some(hasHarm)) ? new Map() : all
+}
+
+/** A log that was read in whole lacks nothing before its first line, so it must not shorten the others. */
+function findStart(ends: readonly LogEnd[]): number {
+  const ofCut: number[] = ends.flatMap(({ cutAt, since }) => (cutAt === undefined ? [] : since))
+  return ofCut.length > 0 ? Math.max(...ofCut) : Math.min(...ends.map(({ since }) => since))
+}
+
+/** @param bySubject gets this log for each subject that it shows */
+function listEntries(
+  end: LogEnd,
+  read: ReadonlySet<AccessLog>,
+  bySubject: Map<string, LogEnd[]>,
+  { poolNames, listKeys, listSiblings }: LogRequest,
+): Entry[] {
+  const { log, lines, since: start } = end
+  const shown = new Set<string>()
+  const assign = preparePaths(log.sites, poolNames, (paths, line): Assigned => {
+    // An error page has the log of its own location, which then only gets the failures of an unlogged one.
+    const isLogged: boolean = paths.some(({ place }) => place.logs.some(each => read.has(each)))
+    const keys: readonly string[] = isLogged ? listKeys(paths, line, log) : []
+    for (const key of keys) shown.add(key)
+    return { ways: paths, keys, hasPool: paths.some(({ pool }) => pool !== undefined) }
+  })
+  const entries: Entry[] = []
+  for (const line of lines) {
+    const assigned =
+      line.time < start || line.path === '' || ofCheck.test(line.agent ?? '') ? undefined : assign(line)
+    if (assigned?.keys.length)
+      entries.push({ line, ways: assigned.ways, keys: assigned.keys, hasPool: assigned.hasPool })
+  }
+  for (const key of new Set([...shown].flatMap(each => [each, ...listSiblings(each)])))
+    bySubject.getOrInsert(key, []).push(end)
+  return entries
+}
+
+function isLimitTight(entries: readonly Entry[], endings: readonly (Ending | undefined)[]): boolean {
+  const countClients = (some: readonly Entry[]): number => new Set(some.map(({ line }) => line.client)).size
+  const limited: number = countClients(entries.filter((_, at) => endings[at] === 'limited'))
+  return limited > maxLimited && limited > countClients(entries) / 2
+}
+
+/** Only answers that show how long the servers need. */
+function findTime({ line: { status, upstream, ms = Number.NaN }, hasPool }: Entry): number | undefined {
+  // A client that gives up late has waited at least so long.
+  if (status === 499) return ms >= slowMs ? ms : undefined
+  const isAnswer: boolean = status >= 200 && status < (upstream ? 500 : 400) && !(hasPool && upstream === '')
+  return isAnswer && ms >= 0 ? ms : undefined
 }

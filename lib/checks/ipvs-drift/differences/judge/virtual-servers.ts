@@ -1,5 +1,5 @@
-import { count, joinWords, listSome, say, withVerb } from '@lvs/plugin/text'
-import { daemon, fix, inspect, runAfter } from '#core/action.ts'
+import { count, joinWords, listSome, plural, say, withVerb } from '@lvs/plugin/text'
+import { daemon, fix, type Hint, inspect, runAfter, splitWarning } from '#core/action.ts'
 import { addressesOf, fullLength } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { hostAt } from '#core/phrase.ts'
@@ -7,13 +7,12 @@ import { formatService, type Service } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
 import type { TableService } from '#parsers/ipvs/table.ts'
 import type { OtherOwner } from '#probe/host/ipvs-owners.ts'
-import { editService, removeServer } from '#shared/ipvs-commands.ts'
+import { editService, removeServer, removeService } from '#shared/ipvs-commands.ts'
 import { nameOf, type ServiceDrift } from '../../compare/compare.ts'
 import type { Difference } from '../../compare/differences.ts'
 import { aboutServices, nameService, nameServices, placeOf, serversWithVerb } from '../../names.ts'
 import { report } from '../../rules.ts'
-import { adviseUndo, restoreSorry } from '../../undo.ts'
-import { adviseOnStrays } from './stray-advice.ts'
+import { adviseReload, adviseReloadOrUndo, adviseUndo, commandLimit, restoreSorry } from '../../undo.ts'
 
 /** Judges the settings of virtual servers: scheduler, persistence, flags. Those with the same difference are one finding. */
 export function judgeSettings(services: readonly ServiceDrift[], canRepair: boolean): Finding[] {
@@ -162,4 +161,44 @@ export function blameOwner(
       runAfter('Then', daemon.restart),
     ],
   }
+}
+
+/** Offers to delete virtual servers that are not configured, but only if nothing suggests that somebody needs them. */
+function adviseOnStrays(
+  strays: readonly TableService[],
+  configured: readonly ServiceDrift[],
+  config: string,
+): Hint {
+  const removals = strays.map(removeService)
+  const isUsed: boolean = strays.some(hasConnections)
+  // So many entries, or a whole table, are the work of a program. A restart would not remove them.
+  const isOfProgram: boolean = strays.length > commandLimit || configured.length === 0
+  if (!isUsed && !isOfProgram && !strays.some(each => mayFollowScript(each, configured)))
+    return adviseReloadOrUndo(removals)
+  const it: string = plural(strays.length, 'it', 'them')
+  const keep: string = `add ${it} to ${config}, or use --ignore if a script or another program manages ${it}`
+  return [
+    fix(
+      isUsed
+        ? `Clients use ${plural(strays.length, 'it', 'at least one of them')}: ${keep}`
+        : `If clients need ${it}, ${keep}`,
+    ),
+    adviseReload(removals, `${splitWarning} Otherwise, if you have removed ${it} from this file,`),
+  ]
+}
+
+function hasConnections({ servers }: TableService): boolean {
+  return servers.some(({ active = 0, inactive = 0 }) => active + inactive > 0)
+}
+
+/** The notify scripts of a health check can keep a second virtual server in step, such as UDP beside TCP for DNS. */
+function mayFollowScript({ service, servers }: TableService, configured: readonly ServiceDrift[]): boolean {
+  return configured.some(({ expected }) => {
+    const own = expected.service
+    const hasSameVip = own.kind === 'address' && service.kind === 'address' && own.address === service.address
+    return expected.servers.some(
+      ({ real }) =>
+        real.notifiesDown && (hasSameVip || servers.some(({ address }) => address === real.address)),
+    )
+  })
 }

@@ -1,14 +1,20 @@
 import type { Deadline } from '@lvs/plugin'
-import type { Model } from '#parsers/keepalived/model.ts'
+import { count, listSome, say } from '@lvs/plugin/text'
+import { fix } from '#core/action.ts'
+import { vipsOf } from '#core/address.ts'
+import { groupAlike } from '#core/group-alike.ts'
+import { thisHost } from '#core/phrase.ts'
+import { holdingsOf, type Interface } from '#parsers/host/interface.ts'
+import type { Checker, Model, VrrpInstance } from '#parsers/keepalived/model.ts'
 import { readDevices } from '#probe/host/devices.ts'
 import { readInterfaces } from '#probe/host/iproute.ts'
+import type { Outcome } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { forFirstReading } from '#probe/share.ts'
 import type { ConfigGiven } from '../../options.ts'
 import type { HostDiagnostic } from '../rules.ts'
-import { hasUnicast, lintSources, lintUnicast, listForeignSources } from './addresses.ts'
 import { type FilePlace, lintFiles } from './files.ts'
-import { lintInterfaces } from './interfaces.ts'
+import { lintInterfaces, useCopy } from './interfaces.ts'
 
 /** What the configuration names, but this host does not have. With --copy it belongs to another host. */
 export async function lintHost(
@@ -28,4 +34,88 @@ export async function lintHost(
     ...(addresses === undefined ? [] : [...lintUnicast(model, addresses), ...lintSources(bound, addresses)]),
     ...(await lintFiles(model, place, probes, deadline)),
   ]
+}
+
+/** Instances that send adverts to unicast peers: only they need the addresses of the host. */
+export function hasUnicast({ instances, global }: Model): boolean {
+  return global.netNamespace === undefined && instances.some(({ unicastPeers }) => unicastPeers.length > 0)
+}
+
+/**
+ * Unicast addresses that do not fit this host, as in a file copied from the other director. keepalived loads them.
+ * Without its source address an instance stays in FAULT until 2.3.2. Since 2.3.3 it runs (IP_FREEBIND in vrrp.c) and becomes
+ * MASTER, because no advert arrives there. If it is its own only peer, it never hears another director.
+ */
+export function lintUnicast({ instances }: Model, here: Outcome<readonly Interface[]>): HostDiagnostic[] {
+  if (!here.ok) {
+    const text = say`the addresses of ${thisHost} are unknown: ${here.text}`
+    return [{ rule: 'interface-unseen', text }]
+  }
+  return instances
+    .filter(({ unicastPeers }) => unicastPeers.length > 0)
+    .flatMap(each => lintInstance(each, here.value))
+}
+
+function lintInstance(
+  { name, unicastSource, unicastPeers }: VrrpInstance,
+  here: readonly Interface[],
+): HostDiagnostic[] {
+  const isHere = (address: string) => holdingsOf(address, here).length > 0
+  const found: HostDiagnostic[] = []
+  const hint = [
+    fix(
+      `Write an address of this host (${listAddresses(here)}) into unicast_src_ip, and that of the other director into unicast_peer`,
+    ),
+    useCopy,
+  ]
+  if (unicastSource !== undefined && !isHere(unicastSource.value)) {
+    const { value: address, mark } = unicastSource
+    const text = say`unicast_src_ip ${address} of ${name} is not an address of ${thisHost}: ${name} receives no adverts`
+    found.push({ rule: 'unicast-source-elsewhere', text, mark, hint, values: { address } })
+  }
+  const [first, ...others] = unicastPeers
+  if (first !== undefined && unicastPeers.every(({ value }) => isHere(value))) {
+    const { value: address, mark } = first
+    const text = say`unicast_peer ${address} of ${name} is ${thisHost} itself: both directors become MASTER`
+    const related = others.slice(0, 5).flatMap(({ mark }) => (mark ? { mark, text: 'this host too' } : []))
+    found.push({ rule: 'unicast-peer-here', text, mark, hint, related, values: { address } })
+  }
+  return found
+}
+
+/** Addresses from which a director can send adverts. */
+function listAddresses(here: readonly Interface[]): string {
+  const all = here
+    .filter(({ flags }) => !flags.includes('LOOPBACK'))
+    .flatMap(({ name, addresses }) =>
+      addresses.filter(({ scope }) => scope === 'global').map(({ address }) => `${address} on ${name}`),
+    )
+  return all.length === 0 ? 'it has none' : listSome(all, 4)
+}
+
+/**
+ * Health checks that connect from an address (bindto) which only the other director has, as after copying its file. A VIP may be
+ * there too: it moves.
+ */
+function listForeignSources({ instances, virtualServers, global }: Model): readonly Checker[] {
+  if (global.netNamespace !== undefined || global.ipvsNamespace !== undefined) return []
+  const vips = new Set(vipsOf(instances))
+  const checkers = virtualServers.flatMap(({ realServers }) => realServers.flatMap(each => each.checkers))
+  return checkers.filter(({ source }) => source?.address !== undefined && !vips.has(source.address))
+}
+
+function lintSources(checkers: readonly Checker[], here: Outcome<readonly Interface[]>): HostDiagnostic[] {
+  if (!here.ok) return []
+  const strange = checkers.filter(({ source }) => holdingsOf(source?.address ?? '', here.value).length === 0)
+  return groupAlike(strange, ({ source }) => source?.address).map(same => {
+    const address = same[0].source?.address ?? ''
+    return {
+      rule: 'bind-address-missing',
+      text: say`bindto ${address} is not an address of ${thisHost}: ${count(same.length, 'health check')} cannot connect`,
+      mark: same[0].mark,
+      hint: [fix('Write an address of this host, or remove bindto'), useCopy],
+      affected: same.map(each => each.mark),
+      values: { address, healthChecks: same.length },
+    }
+  })
 }

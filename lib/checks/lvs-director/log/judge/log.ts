@@ -1,20 +1,33 @@
 import { judgeMetric, type Metric, state, worst } from '@lvs/plugin'
-import { count, formatPhrase, say } from '@lvs/plugin/text'
-import { daemon, fix, inspect } from '#core/action.ts'
+import { count, formatPhrase, quoteWord, say } from '@lvs/plugin/text'
+import {
+  adviseOnCause,
+  checkAdverts,
+  countCauses,
+  describeCause,
+  findCause,
+  joinClauses,
+} from '#advice/role-changes.ts'
+import { type Action, daemon, fix, inspect } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'
 import { joinAbout, joinAlike, type ProblemFacts } from '#core/finding.ts'
 import { sumOf } from '#core/lists.ts'
 import type { Finding } from '#findings.ts'
+import type { Tracker } from '#parsers/keepalived/candidate.ts'
 import { aboutLogError } from '#parsers/log/errors.ts'
 import type { LogError, Unread } from '#parsers/log/event.ts'
-import { aboutInstances, type DirectorView, findAwaitedScript } from '../../director-view.ts'
+import { findPriority } from '#simulation/vrrp/priority.ts'
+import {
+  aboutInstances,
+  type DirectorView,
+  findAwaitedScript,
+  type InstanceView,
+} from '../../director-view.ts'
 import { limitsOf } from '../../options.ts'
 import type { DirectorRule } from '../../rules.ts'
-import type { LogFacts } from '../facts.ts'
+import type { InstanceLog, LogFacts, TrackedFile } from '../facts.ts'
 import { type logRules, report } from '../rules.ts'
 import { allowForMissingLines, describeCovered, describeWindow, judgeReach } from './covered-time.ts'
-import { judgeFlapping } from './flapping-roles.ts'
-import { judgePriorities } from './lowered-priority.ts'
 
 /**
  * Errors and changes of role in the log.
@@ -230,4 +243,118 @@ function judgeOtherLog({ started, keepalived }: DirectorView, log: LogFacts): Fi
   // journald may have had a filter when keepalived started.
   const logAgain = fix('Make keepalived log again, or use --log FILE for another log', daemon.reload)
   return [reportUnread({ what: 'the log of keepalived', text, hint: log.isFile ? undefined : [logAgain] })]
+}
+
+const shownSteps = 20
+
+function judgeFlapping(view: DirectorView, log: LogFacts): Finding {
+  const { options, instances, facts } = view
+  const busiest = log.instances.toSorted((one, other) => other.changes - one.changes)[0]
+  const changes = busiest?.changes ?? 0
+  const limits = limitsOf('transitions', options)
+  const metric: Metric = { label: 'transitions', value: changes, unit: '', ...limits, min: 0 }
+  const window = (judgeMetric(metric) === 'OK' ? describeCovered : describeWindow)(view, log)
+  const text =
+    busiest === undefined || changes === 0
+      ? `no instance changed its role within ${window}`
+      : `${busiest.instance} changed its role ${changes === 1 ? 'once' : `${changes} times`} within ${window}`
+  const device = instances.find(({ expected }) => expected.name === busiest?.instance)?.expected.interface
+  const upsets = changes === 0 ? [] : (busiest?.steps ?? []).filter(({ isUpset }) => isUpset)
+  const causes = countCauses(upsets.map(({ cause }) => cause))
+  const [main] = causes
+  const actions = main === undefined ? [findCause, checkAdverts(device)] : adviseOnCause(main, device)
+  // The sentence names the worst one.
+  const names = log.instances.flatMap(each =>
+    judgeMetric({ ...metric, value: each.changes }) === 'OK' ? [] : each.instance,
+  )
+  const about = joinAbout([
+    { instances: names },
+    aboutInstances(instances.filter(({ expected }) => names.includes(expected.name))),
+  ])
+  const details = [
+    ...log.instances.filter(each => each.changes > 0).map(each => `${each.instance}: ${each.changes}`),
+    ...(busiest === undefined || changes === 0 ? [] : listSteps(busiest, facts.now)),
+  ]
+  const values = { instance: busiest?.instance, changes, window, cause: main?.kind }
+  const found = report('flapping', text, { metric, about, values, actions, details })
+  if (main === undefined) return found
+  return { ...found, text: say`${found.text}: ${joinClauses(causes.map(each => describeCause(each)))}` }
+}
+
+/** `5 min ago: VI_1 entered FAULT state after interface eth0 went down` */
+function listSteps({ instance, steps = [] }: InstanceLog, now: number): string[] {
+  return steps.slice(-shownSteps).map(({ time, to, cause }) => {
+    const change = to === 'FAULT' ? 'entered FAULT state' : `became ${to}`
+    const isTold = to === undefined || to === 'stopped' || cause.kind === 'unlogged'
+    return `${describeAge((now - time) / 1000)} ago: ${isTold ? '' : `${instance} ${change} after `}${describeCause(cause)}`
+  })
+}
+
+/** Seconds that the restart of a tracked program may take. */
+const settling = 5
+
+/** A tracked process, file, interface or BFD session with a weight has lowered a priority. Scripts have their own rule. */
+function judgePriorities(view: DirectorView): Finding[] {
+  // The weights must be those that keepalived uses.
+  if (view.keepalived === undefined || view.loaded !== 'yes') return []
+  const found = view.instances.flatMap(each => judgePriority(view, each))
+  const keyOf = ({ values }: Finding): string => `${values?.kind} ${values?.tracker}`
+  return joinAlike(found, keyOf, number => `the same for ${count(number, 'more instance')}`)
+}
+
+function judgePriority({ facts, log }: DirectorView, instance: InstanceView): Finding[] {
+  const { name, candidate } = instance.expected
+  const { priority, files = [], last } = instance.log ?? {}
+  if (candidate === undefined || priority === undefined || last?.to === 'FAULT') return []
+  const seconds = (facts.now - priority.time) / 1000
+  const hasFailed = ({ kind, name }: Tracker): boolean =>
+    kind === 'script' && instance.failedScripts.some(({ subject }) => subject === name)
+  const expected = findPriority(candidate, hasFailed)
+  if (seconds < settling || priority.to >= expected) return []
+  const weighted = candidate.trackers.filter(each => each.weight !== 0 && each.ignoredFor === undefined)
+  const file = files.find(({ offset }) => offset < 0)
+  const isLogged = ({ kind, name }: Tracker): boolean =>
+    kind === 'file'
+      ? name === file?.name
+      : (priority.to < priority.from && priority.cause.name === name) ||
+        (kind === 'process' &&
+          log?.lasting?.some(each => each.id === 'tracking-lost' && each.subject === name) === true)
+  // At a start or reload, keepalived logs only the new priority. Then one weight alone must explain it.
+  const fitting = weighted.filter(
+    one =>
+      !hasFailed(one) && findPriority(candidate, each => each === one || hasFailed(each)) === priority.to,
+  )
+  const tracker =
+    weighted.find(each => each.kind !== 'script' && isLogged(each)) ??
+    (fitting.length === 1 ? fitting.find(({ kind }) => kind !== 'script' && kind !== 'file') : undefined)
+  // With `reverse`, a low priority is the normal state of one director.
+  if (tracker === undefined || (tracker.isReversed && tracker.kind !== 'file')) return []
+  const [why, actions] = describeFailure(tracker, file)
+  const subject = tracker.kind === 'interface' ? { interfaces: [tracker.name] } : { trackers: [tracker.name] }
+  const text = `${why}, so ${name} has had priority ${priority.to} instead of ${expected} for ${describeAge(seconds)}`
+  const values = {
+    kind: tracker.kind,
+    tracker: tracker.name,
+    priority: priority.to,
+    expected,
+    seconds: Math.round(seconds),
+  }
+  const about = joinAbout([aboutInstances([instance]), subject])
+  return [report('priority-lowered', text, { about, values, actions })]
+}
+
+function describeFailure({ kind, name }: Tracker, file?: TrackedFile): [text: string, actions: Action[]] {
+  if (kind === 'file' && file !== undefined) {
+    const path = quoteWord(file.path)
+    const actions = [
+      inspect('Find out who wrote it, and why', daemon.inFiles(`ls -l ${path}`)),
+      fix('If that is over, write 0 into the file'),
+    ]
+    return [`the tracked file ${name} (${file.path}) contains ${file.value}`, actions]
+  }
+  if (kind === 'interface')
+    return [`the tracked interface ${name} is down`, adviseOnCause({ kind: 'link', name })]
+  if (kind === 'process')
+    return [`the tracked process ${name} does not run as expected`, adviseOnCause({ kind, name })]
+  return [`the tracked BFD session ${name} is down`, adviseOnCause({ kind: 'BFD', name })]
 }

@@ -4,23 +4,25 @@ import { joinWords, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import type { Balancer } from '#balancers/balancer.ts'
 import { describeDefect } from '#balancers/defect.ts'
 import {
+  hasDetour,
   hasServer,
   isPaused,
   isUsable,
   listLeaders,
   listServing,
+  nameWebsites,
   type Pool,
   type Server,
+  summarizeServer,
   type Tree,
 } from '#balancers/tree.ts'
-import { elsewhere, fix, inspect, orElse } from '#core/action.ts'
+import { type Action, elsewhere, fix, inspect, orElse } from '#core/action.ts'
 import type { About } from '#core/finding.ts'
-import { groupAlike } from '#core/group-alike.ts'
+import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import { report } from '../rules.ts'
 import { type Circumstances, isHeld } from './circumstances.ts'
-import { judgeEmpty } from './empty-pools.ts'
 import {
   adviseOnDefect,
   askDatabase,
@@ -149,4 +151,177 @@ export function judgeLeaders(
       ],
     })
   })
+}
+
+/** A website whose pool has no usable server is down, whether the servers are dead, drained or without an address. */
+
+type Use =
+  | 'used'
+  /** Its counters show neither a server nor a client. */
+  | 'never used'
+  /** It has no counters, and nothing else shows a server or a client. */
+  | 'unknown'
+  /** The site file calls it unused. */
+  | 'declared'
+  /** The same, but it has had clients. */
+  | 'disputed'
+
+/** Empty pools with the same servers. */
+interface Loss {
+  readonly pools: NonEmpty<Pool>
+  readonly about: About
+  /** Their services lead nowhere else. */
+  readonly isWhole: boolean
+  readonly use: Use
+  readonly websites: readonly string[]
+}
+
+function judgeEmpty(empty: readonly Pool[], tree: Tree, circumstances: Circumstances): Finding[] {
+  const targets = new Map<string, Set<string | undefined>>()
+  for (const { services, routes } of tree.websites)
+    for (const key of services)
+      for (const { pool } of routes) targets.getOrInsertComputed(key, () => new Set()).add(pool)
+  const identify = (pool: Pool): string =>
+    `${listNames(pool.servers)} ${findUse(pool, false, circumstances)} ${circumstances.findDowntime?.(pool)}`
+  return groupAlike(empty, identify).flatMap(pools => {
+    const [first] = pools
+    const about: About = describeAbout(pools, listSuspects(first))
+    const names = new Set(pools.map(({ name }) => name))
+    const isWhole: boolean = (about.services ?? []).every(key => targets.get(key)?.isSubsetOf(names) ?? true)
+    const use: Use = findUse(first, isWhole, circumstances)
+    const isSwitchedOff: boolean = isUnproven(use) && !isWhole && first.servers.every(isPaused)
+    if (use === 'declared' || isSwitchedOff) return []
+    return reportLoss(
+      { pools, about, isWhole, use, websites: nameWebsites(tree.websites, names) },
+      tree,
+      circumstances,
+    )
+  })
+}
+
+/** Beside a dead server, those with another role are not at fault. */
+function listSuspects({ servers }: Pool): readonly Server[] {
+  const hasDead: boolean = servers.some(each => each.alive === 'no' && !isPaused(each))
+  return hasDead ? servers.filter(({ whyUnused }) => whyUnused !== 'other role') : servers
+}
+
+function describeCause(server: Server, { needs }: Pool): string {
+  if (server.defect) return describeDefect(server.defect)
+  if (server.whyUnused !== 'other role') return summarizeServer(server)
+  return needs === 'leader' ? 'not the leader' : 'another role'
+}
+
+/** @param isWhole without counters, the only pool of a port is expected to have clients */
+function findUse(
+  { name, hadServer, hadClient }: Pool,
+  isWhole: boolean,
+  { unused, used }: Circumstances,
+): Use {
+  if (unused?.has(name)) return hadClient ? 'disputed' : 'declared'
+  if (hadServer || hadClient || used?.has(name)) return 'used'
+  return hadClient === false ? 'never used' : isWhole ? 'used' : 'unknown'
+}
+
+function isUnproven(use: Use): boolean {
+  return use === 'never used' || use === 'unknown'
+}
+
+const doubts: Readonly<Partial<Record<Use, string>>> = {
+  'never used': '. Nothing shows that it is in use',
+  unknown: '. It is unknown whether clients use it',
+  disputed: '. The site file calls it unused, but it has had clients',
+}
+
+function reportLoss(loss: Loss, tree: Tree, circumstances: Circumstances): Finding {
+  const { pools, about, isWhole, use, websites } = loss
+  const { findDowntime, isLostEverywhere, mayBeAsked = () => true } = circumstances
+  const [{ name, servers }] = pools
+  const hasClients: boolean = isHeld(pools, circumstances)
+  const isNeeded: boolean = hasClients && !pools.every(each => hasDetour(each, tree))
+  const isOutage: boolean = isNeeded && use === 'used'
+  const mayHurt: boolean = isOutage || (isNeeded && use === 'unknown')
+  const downtime = findDowntime?.(pools[0])
+  const causes: string[] = listSuspects(pools[0]).map(each => describeCause(each, pools[0]))
+  const dead: Server | undefined = servers.find(each => each.alive === 'no' && !isPaused(each))
+  const text = say`${nameLoss(loss)} no back end on ${thisHost}: ${describeServers(servers)}${doubts[use] ?? ''}`
+  return report('no-back-end', text, {
+    about: {
+      ...about,
+      ...(websites.length > 0 && { websites }),
+      ...(!isWhole && { pools: pools.map(each => each.name) }),
+    },
+    variant: pools.some(mayBeAsked) ? undefined : 'unasked',
+    case: isOutage ? undefined : 'on a standby, or if no client may use the pool',
+    clients: !mayHurt || downtime !== undefined ? 'nothing yet' : isWhole ? 'all fail' : 'some fail',
+    values: {
+      role: hasClients || (isLostEverywhere && pools.every(isLostEverywhere)) ? 'proxy' : 'standby',
+      cause: causes.join().slice(0, 500),
+      summary: use === 'used' ? joinWords([...new Set(causes)], 2).slice(0, 500) : undefined,
+      defect: dead?.defect?.kind,
+      pool: name,
+      isHeld: hasClients,
+      downtime,
+    },
+    actions: advise(loss, dead, tree),
+  })
+}
+
+/** `shop.example.com has`, `192.0.2.10:80 and :443 have`, `the pool api of 192.0.2.10:80 has` */
+function nameLoss({ pools, about, isWhole, use, websites }: Loss): string {
+  const owners: readonly string[] = websites.length > 0 ? websites : nameServices(about)
+  if (isWhole || (use === 'used' && websites.length > 0)) return withVerb(owners, 'has', 'have', 2)
+  const names: string = joinWords(
+    pools.map(({ name }) => name),
+    2,
+  )
+  return `the ${plural(pools.length, 'pool', 'pools')} ${names} of ${joinWords(owners, 2)} ${plural(pools.length, 'has', 'have')}`
+}
+
+/** `app1 is down (connection refused), and app2 is in maintenance` */
+function describeServers(servers: readonly Server[]): string {
+  const reasons = groupAlike(servers, each => `${summarizeServer(each)} ${JSON.stringify(each.defect)}`).map(
+    own => {
+      const names: string[] = listNames(own)
+      const state = summarizeServer(own[0])
+      if (state !== 'down' && own[0].whyUnused === 'other role')
+        return `${withVerb(names, 'answers', 'answer', 3)}, but not in the role that the health check asks for`
+      if (state === 'up' || state === 'standby' || state === 'unknown')
+        return `${withVerb(names, 'waits', 'wait', 3)} as a backup`
+      const words = {
+        down: `down (${describeReason(own)})`,
+        draining: 'draining',
+        maintenance: 'in maintenance',
+      }
+      return `${withVerb(names, 'is', 'are', 3)} ${words[state]}`
+    },
+  )
+  return reasons.slice(0, 2).join(', and ') || 'its pool is empty'
+}
+
+const checkQuestion: Action = elsewhere(
+  inspect(
+    'Without a leader, read the log of Patroni, Sentinel or the like. With one, test the health check by hand',
+  ),
+)
+
+function advise({ pools, use }: Loss, dead: Server | undefined, tree: Tree): Action[] {
+  const [{ name, servers }] = pools
+  const hasFollower: boolean = servers.some(({ whyUnused }) => whyUnused === 'other role')
+  const otherwise: Action = hasFollower
+    ? askDatabase
+    : servers.length === 0
+      ? fix(`Give ${name} a back end. If it has a server-template, look up that name in DNS`)
+      : fix(`End the maintenance of a back end of ${name}, or give it a weight`)
+  const first: Action = dead
+    ? adviseOnDefect(
+        dead,
+        pools.flatMap(each => each.servers),
+        tree.pools,
+      )
+    : otherwise
+  const declare: Action = fix(
+    `If nobody uses it, write into the site file: unused-pools: [${JSON.stringify(name)}]`,
+  )
+  if (isUnproven(use)) return [first, orElse(elsewhere(declare))]
+  return first === askDatabase ? [first, checkQuestion] : [first]
 }

@@ -1,13 +1,14 @@
 import { quote } from '@lvs/plugin/text'
-import { fix } from '#core/action.ts'
+import { fix, inspect } from '#core/action.ts'
 import type { Mark } from '#core/mark.ts'
 import { getOwn } from '#core/own-value.ts'
 import type { Diagnostic } from '../diagnostic.ts'
+import { looksLikeKeyword } from '../file/known-words.ts'
 import type { Keyword, Keywords, RootKeywords } from '../keyword.ts'
+import { adviseForeign } from '../keywords/foreign.ts'
 import type { ParserRule } from '../rules.ts'
 import type { Block, Process, Statement, Word } from '../tree.ts'
-import { changes, isNewer, noteSince } from '../version.ts'
-import { describeLaterKeyword, mayBeLaterKeyword } from './later-keywords.ts'
+import { changes, isNewer, newestVersion, noteSince } from '../version.ts'
 import { unmatchedQuote, type WordLine } from './lex.ts'
 import { markOf, type TextLine } from './text-line.ts'
 
@@ -327,5 +328,25 @@ function describeMissingBrace(header: TextLine, exits: boolean): Diagnostic {
     mark: markOf(header),
     hint: [fix('Write { after it')],
     ...(exits && { isFatal: true }),
+  }
+}
+
+/** A keepalived that is newer than our tables may know this word. A known keyword and its typos are still mistakes. */
+function mayBeLaterKeyword({ text }: Word, version: string): boolean {
+  return (
+    isNewer(version, newestVersion) &&
+    /^(?:[a-z][a-z\d]*(?:_[a-z\d]+)*|[A-Z][A-Z\d]*(?:_[A-Z\d]+)*)$/.test(text) &&
+    !looksLikeKeyword(text, 2) &&
+    adviseForeign(text) === undefined
+  )
+}
+
+/** The word may be a password, so the sentence does not quote it. */
+function describeLaterKeyword({ mark }: Word, version: string): Diagnostic {
+  return {
+    rule: 'keyword-not-checked',
+    text: `the check does not know this keyword, but keepalived ${version} may know it`,
+    mark,
+    hint: [inspect('To ask keepalived, add --keepalived-test')],
   }
 }

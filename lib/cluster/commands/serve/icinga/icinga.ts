@@ -1,4 +1,4 @@
-import { constants, randomUUID } from 'node:crypto'
+import { constants, hash, randomUUID, timingSafeEqual, X509Certificate } from 'node:crypto'
 import { once } from 'node:events'
 import {
   chmodSync,
@@ -10,20 +10,30 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs'
+import type { IncomingMessage, RequestListener } from 'node:http'
 import { createServer } from 'node:https'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fix } from '@lvs/checks/core'
-import { type Failure, failure } from '@lvs/checks/probe'
+import {
+  BoundedBytes,
+  type Failure,
+  failure,
+  type Outcome,
+  readFile,
+  runCommand,
+  success,
+} from '@lvs/checks/probe'
 import { state } from '@lvs/plugin'
+import { type Result, Switch, startDeadline } from '@lvs/plugin/runner'
 import { codeOf, count, quote } from '@lvs/plugin/text'
+import { reportUnknown } from '#core/command.ts'
+import { formatIcingaAnswer, parseIcingaArguments } from '#parsers/monitoring/icinga-request.ts'
 import type { Log } from '../log.ts'
-import { offerFolder, type ServeOptions } from '../options.ts'
+import { certificateName, icingaUser, offerFolder, type ServeOptions } from '../options.ts'
 import { type Front, patienceMs } from '../receiver.ts'
 import type { Runner } from '../runner/runner.ts'
 import { runAfterDeath } from '../self.ts'
-import { answerIcinga } from './api.ts'
-import { getIdentity, type TlsIdentity } from './identity.ts'
 
 const day = 86_400_000
 
@@ -133,5 +143,114 @@ function replaceFolder(folder: string, prepare: (fresh: string) => void): void {
     renameSync(fresh, folder)
   } finally {
     rmSync(fresh, { recursive: true, force: true })
+  }
+}
+
+const bodyLimit = 131_072
+
+/** Answers the CheckCommand ifw-api. Icinga ignores the status, so each refusal is also an UNKNOWN result. */
+function answerIcinga(password: string, runner: Runner, log: Log, counts: { all: number }): RequestListener {
+  const digest = (text: string) => hash('sha256', text, 'buffer')
+  const expected = digest(`Basic ${btoa(`${icingaUser}:${password}`)}`)
+  return async (request, response) => {
+    const [, name = ''] = /^\/v1\/checker\?command=([\w.-]{1,100})$/.exec(request.url ?? '') ?? []
+    const reply = (status: number, { exitCode, stdout }: Result) => {
+      const body = formatIcingaAnswer(name, exitCode, stdout)
+      const headers = { 'content-type': 'application/json', 'content-length': Buffer.byteLength(body) }
+      response.writeHead(status, { ...headers, connection: 'close' }).end(body)
+    }
+    const refuse = (status: number, reason: string) => {
+      log.seldom(`refused a request: ${reason}`)
+      reply(status, reportUnknown(`lvs-checks serve has refused the check: ${reason}`))
+    }
+    if (!timingSafeEqual(digest(request.headers.authorization ?? ''), expected))
+      return refuse(401, 'ifw_api_username or ifw_api_password is wrong')
+    if (request.method !== 'POST' || name === '') return refuse(404, 'expected POST /v1/checker?command=NAME')
+    const body = await readBody(request)
+    const words = body.isCut ? undefined : parseIcingaArguments(body.bytes.toString())
+    if (words === undefined)
+      return refuse(400, `expected a JSON object with the arguments, of at most ${bodyLimit} bytes`)
+    // After check_timeout, Icinga closes the connection.
+    const signal = new Switch()
+    response.once('close', () => response.writableEnded || signal.abort())
+    counts.all++
+    reply(200, await runner.run({ name, words, signal }))
+  }
+}
+
+/** Never ends if the client goes away. */
+function readBody(request: IncomingMessage): Promise<BoundedBytes> {
+  const body = new BoundedBytes(bodyLimit)
+  request.on('data', (part: Buffer) => body.add(part))
+  return new Promise(resolve => request.once('end', () => resolve(body)))
+}
+
+/** The key and the certificate of the server, as PEM. */
+interface TlsIdentity {
+  readonly key: Buffer
+  readonly cert: Buffer
+  /** Milliseconds since 1970. */
+  readonly expires: number
+}
+
+/** Reads the files of the administrator. Without them, it makes an ECDSA key, and the CA of Icinga signs it. */
+async function getIdentity(options: ServeOptions): Promise<Outcome<TlsIdentity>> {
+  if (existsSync(options.cert)) return readIdentity(options.key, options.cert)
+  const authority = readFile(join(options.icinga, 'ca/ca.key'), 65_536)
+  if (!authority.ok) {
+    const hint =
+      authority.kind === 'missing'
+        ? [
+            fix('On a master, run', 'icinga2 api setup'),
+            fix(`On other hosts, put a certificate in ${options.cert}: see lvs-checks serve --help`),
+          ]
+        : [fix('Run lvs-checks serve as the user of Icinga')]
+    return { ...authority, hint }
+  }
+  const folder = mkdtempSync(join(options.folder, 'key-'))
+  const [key = '', request = '', cert = ''] = ['key', 'csr', 'crt'].map(name => join(folder, name))
+  using deadline = startDeadline(30, new AbortController().signal)
+  const settings = { DataDir: options.icinga, RunAsUser: await askId('-un'), RunAsGroup: await askId('-gn') }
+  async function askId(option: string) {
+    const asked = await runCommand('id', [option], deadline)
+    return asked.ok ? asked.value.stdout.trim() : ''
+  }
+  const steps = {
+    openssl: [
+      ...['req', '-new', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes'],
+      ...['-subj', `/CN=${certificateName}`, '-keyout', key, '-out', request],
+    ],
+    icinga2: [
+      ...['pki', 'sign-csr', '--csr', request, '--cert', cert],
+      ...Object.entries(settings).flatMap(([name, value]) => ['-D', `Configuration.${name}=${value}`]),
+    ],
+  }
+  try {
+    for (const [program, argv] of Object.entries(steps)) {
+      const ran = await runCommand(program, argv, deadline)
+      if (!ran.ok) return ran
+      const { exitCode, stdout, stderr } = ran.value
+      if (exitCode !== 0) return failure('malformed', `${program} has failed: ${quote(stderr + stdout, 300)}`)
+    }
+    return readIdentity(key, cert)
+  } finally {
+    rmSync(folder, { recursive: true, force: true })
+  }
+}
+
+/** Icinga would report each check as UNKNOWN if it cannot trust the server. So a bad certificate is a failure. */
+function readIdentity(keyPath: string, certPath: string): Outcome<TlsIdentity> {
+  const [key, cert] = [readFile(keyPath, 65_536), readFile(certPath, 65_536)]
+  if (!key.ok) return key
+  if (!cert.ok) return cert
+  const refuse = (reason: string) => failure('malformed', `${quote(certPath)} ${reason}`)
+  try {
+    const certificate = new X509Certificate(cert.value)
+    const expires = certificate.validToDate.getTime()
+    if (certificate.checkHost(certificateName) === undefined)
+      return refuse(`is not for the name ${certificateName}`)
+    return success({ key: key.value, cert: cert.value, expires })
+  } catch {
+    return refuse('is not a certificate')
   }
 }

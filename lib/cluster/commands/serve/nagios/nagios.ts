@@ -1,16 +1,20 @@
+import { spawn } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { Socket } from 'node:net'
-import { join } from 'node:path'
+import { constants } from 'node:os'
+import { basename, join } from 'node:path'
 import { setImmediate as afterReading, setTimeout as sleep } from 'node:timers/promises'
-import { Stamps } from '@lvs/checks/probe'
-import { state } from '@lvs/plugin'
+import { BoundedBytes, killGroup, Stamps, startGuarded, statOf } from '@lvs/checks/probe'
+import { type Signal, state } from '@lvs/plugin'
 import { codeOf, count, quote } from '@lvs/plugin/text'
+import { type Job, type JobResult, parseEnvironment } from '#parsers/monitoring/nagios-job.ts'
+import { parsePlainCall } from '#parsers/monitoring/plain-call.ts'
 import type { Log } from '../log.ts'
 import { type Front, patienceMs } from '../receiver.ts'
+import { Recent } from '../recent.ts'
 import type { Runner } from '../runner/runner.ts'
 import { ownWords, runAfterDeath } from '../self.ts'
-import { Jobs } from './jobs.ts'
 import { Link, type RunJob } from './link.ts'
 import { Journal } from './open-jobs.ts'
 import { confirmMs, endForgottenPause, pauseNagios } from './pause.ts'
@@ -184,4 +188,88 @@ async function waitUntil(isTrue: () => boolean, end: number): Promise<boolean> {
     if (isTrue()) return true
   }
   return false
+}
+
+/** Bytes of stdout, and of stderr. Nagios reads answers of at most 1 MB, and an invalid byte becomes three. */
+const outputLimit = 150_000
+
+interface CommandLine {
+  /** Undefined if the line needs a shell. */
+  readonly program: string | undefined
+  readonly name: string
+  readonly words: readonly string[]
+}
+
+/** Runs plain calls of our checks in this process. Nagios cannot take back the others, so they run as in its own workers. */
+class Jobs {
+  readonly counts = { all: 0, inShell: 0 }
+  readonly #runner: Runner
+  readonly #log: Log
+  readonly #commands = new Recent<CommandLine>()
+  readonly #programs = new Map<string, { readonly isOurs: boolean; readonly until: number }>()
+
+  constructor(runner: Runner, log: Log) {
+    this.#runner = runner
+    this.#log = log
+  }
+
+  readonly run: RunJob = async (job, signal) => {
+    this.counts.all++
+    const variables = job.environment === '' ? undefined : parseEnvironment(job.environment)
+    const { program, name, words } = this.#commands.get(job.command) ?? this.#read(job.command)
+    if (program !== undefined && this.#isOurs(program)) {
+      const { exitCode, stdout } = await this.#runner.run({
+        name,
+        words,
+        variables,
+        signal,
+      })
+      return { waitStatus: exitCode << 8, stdout }
+    }
+    this.counts.inShell++
+    const reason =
+      program === undefined ? 'its command line needs a shell' : 'it is not the program that runs here'
+    this.#log.seldom(`${quote(job.command.split(' ', 1)[0] ?? '', 200)} gets a process of its own: ${reason}`)
+    return runInShell(job, { ...process.env, ...variables }, signal).catch(error => ({
+      waitStatus: 3 << 8,
+      stdout: `cannot run /bin/sh: ${error}`,
+    }))
+  }
+
+  #read(slice: string): CommandLine {
+    // A copy, because a slice keeps all the jobs that came with it in memory.
+    const line = structuredClone(slice)
+    const [program, ...words] = parsePlainCall(line) ?? []
+    return this.#commands.keep(line, { program, name: basename(program ?? ''), words })
+  }
+
+  /** Nagios only compares the name, but a script of the administrator may have the same one. */
+  #isOurs(program: string): boolean {
+    const known = this.#programs.get(program)
+    if (known !== undefined && known.until > performance.now()) return known.isOurs
+    const [theirs, ours] = [statOf(program), statOf('/proc/self/exe')]
+    const isOurs = !(theirs instanceof Error || ours instanceof Error) && theirs.size === ours.size
+    if (this.#programs.size > 1_000) this.#programs.clear()
+    this.#programs.set(program, { isOurs, until: performance.now() + 10_000 })
+    return isOurs
+  }
+}
+
+function runInShell({ command }: Job, env: NodeJS.ProcessEnv, signal: Signal): Promise<JobResult> {
+  return new Promise((resolve, reject) => {
+    const start = () =>
+      spawn('/bin/sh', ['-c', command], { env, detached: true, stdio: ['ignore', 'pipe', 'pipe'] })
+    const child = startGuarded(start, 'SIGKILL')
+    const [stdout, stderr] = [new BoundedBytes(outputLimit), new BoundedBytes(outputLimit)]
+    child.stdout?.on('data', (part: Buffer) => stdout.add(part))
+    child.stderr?.on('data', (part: Buffer) => stderr.add(part))
+    const release = () => [child.stdout, child.stderr].map(pipe => pipe?.destroy())
+    signal.addEventListener('abort', () => killGroup(child, 'sh'))
+    // A program in the background may keep the pipes open. On a busy machine, the timer may fire before they were read.
+    child.once('error', reject).once('exit', () => setTimeout(() => setImmediate(release), 200))
+    child.once('close', (code, name) => {
+      const waitStatus = name === null ? (code ?? 0) << 8 : constants.signals[name]
+      resolve({ waitStatus, stdout: stdout.bytes.toString(), stderr: stderr.bytes.toString() })
+    })
+  })
 }

@@ -1,12 +1,17 @@
+import { closeSync, constants, openSync, writeSync } from 'node:fs'
+import { connect } from 'node:net'
+import { dirname, resolve } from 'node:path'
+import { text } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { openStored, type Probes } from '@lvs/checks/probe'
+import { openStored, type Probes, readFile } from '@lvs/checks/probe'
 import { findOutputs } from '#collect/shared.ts'
 import { clusterFiles } from '#probe/stored-files.ts'
 import { agentServices } from '#site/plan/host-services.ts'
+import { readVariable } from '../../objects/publish/nagios-main.ts'
+import { readText } from '../../objects/publish/survey.ts'
 import { unreachableOutput } from '../../serve/options.ts'
 import type { Target } from '../../ssh/script.ts'
 import type { Monitoring } from '../monitoring.ts'
-import { type LastResult, openIcinga, openNagios, type Results } from './results.ts'
 
 export interface Agent extends Pick<Target, 'name' | 'address'> {
   /** It has the key from an earlier run, but may have left the objects since. */
@@ -107,4 +112,89 @@ async function forceCheck(
     () => forced.set(subject, now),
     () => undefined,
   )
+}
+
+/** The last results in Nagios or Icinga 2, and the way to ask for new ones. */
+
+export interface LastResult {
+  readonly host: string
+  /** Empty for the check of the host. */
+  readonly service: string
+  readonly state: number
+  /** Seconds since 1970. */
+  readonly time: number
+  readonly output: string
+}
+
+/** Both methods may fail while the system reloads. */
+interface Results {
+  /** Those of our commands. */
+  read(): Promise<LastResult[]>
+  /** Sends an external command. */
+  send(command: string): Promise<void>
+}
+
+const statusLimit: number = 500_000_000
+
+/** @param main the path of nagios.cfg */
+function openNagios(main: string): Results {
+  const locate = (name: string): string => resolve(dirname(main), readVariable(readText(main), name) ?? name)
+  return {
+    async read() {
+      const status = readFile(locate('status_file'), statusLimit)
+      if (!status.ok) throw new Error(status.text)
+      const blocks: string[] = status.value.toString().split('\n\t}\n')
+      return blocks.filter(block => block.includes('\tcheck_command=lvs-')).map(parseBlock)
+    },
+    async send(command) {
+      const pipe: number = openSync(locate('command_file'), constants.O_WRONLY | constants.O_NONBLOCK)
+      try {
+        writeSync(pipe, `${command}\n`)
+      } finally {
+        closeSync(pipe)
+      }
+    },
+  }
+}
+
+function parseBlock(block: string): LastResult {
+  const read = (name: string): string => readVariable(block, name) ?? ''
+  return {
+    host: read('host_name'),
+    service: read('service_description'),
+    state: Number(read('current_state')),
+    time: Number(read('last_check')),
+    output: read('plugin_output'),
+  }
+}
+
+type Row = [state: number, time: number, output: string, host: string, service?: string]
+
+/** @param path the socket of Livestatus */
+function openIcinga(path: string): Results {
+  const ask = (request: string): Promise<string> =>
+    text(connect({ path, signal: AbortSignal.timeout(10_000) }).end(`${request}\n\n`))
+  const readTable = async (table: string, names: string): Promise<Row[]> =>
+    JSON.parse(
+      await ask(`GET ${table}
+Columns: state last_check plugin_output ${names}
+Filter: check_command ~ ^(check_)?lvs-
+OutputFormat: json`),
+    )
+  return {
+    async read() {
+      const rows: Row[] = [
+        ...(await readTable('hosts', 'name')),
+        ...(await readTable('services', 'host_name description')),
+      ]
+      return rows.map(([state, time, output, host, service = '']) => ({
+        host,
+        service,
+        state,
+        time,
+        output: output ?? '',
+      }))
+    },
+    send: async command => void (await ask(`COMMAND ${command}`)),
+  }
 }

@@ -1,13 +1,24 @@
 /** Pools that fail together and in the same way are one fault, if they share something that the working ones do not. */
 
-import { groupAlike, type NonEmpty, unique } from '@lvs/checks/core'
+import { isPaused, locateDefect, type Server, splitAddress } from '@lvs/checks/balancers'
+import {
+  groupAlike,
+  type NonEmpty,
+  networkOf,
+  parseAddress,
+  type SettingKind,
+  unique,
+} from '@lvs/checks/core'
+import { contains, spanOf } from '@lvs/checks/parsers'
+import { findRule, hasTrait } from '#rules/rule-index.ts'
 import type { Change } from '#wire/settings/pack.ts'
 import type { Fault, SharedPart } from '../../fault.ts'
+import { sumChanges } from '../../settings/changes.ts'
+import { findSeverity } from '../../settings/effect.ts'
 import type { Context } from '../context.ts'
-import { type FindCut, indexCuts, isSideEffect } from './cuts.ts'
-import { doCoincide, findManner, findStrike, type Loss, listLosses } from './losses.ts'
+import { isInRange, isRouteAside } from '../suspects/packets.ts'
+import { doCoincide, findManner, findOnset, findStrike, type Loss, listLosses } from './losses.ts'
 import { mergeFaults } from './merge.ts'
-import { indexParts } from './scopes.ts'
 
 interface Group {
   readonly losses: NonEmpty<Loss>
@@ -93,4 +104,176 @@ function merge({ losses, part, cut }: Group, effects: readonly Fault[], context:
     ...whole,
     shared: { ...part, manner, directors, servers, cut },
   }
+}
+
+/** A change in the network of the directors is common to all servers whose packets it may block. */
+
+const ofNetwork: readonly SettingKind[] = ['filter', 'link', 'address', 'route']
+const maxCuts: number = 50
+
+/** Finds a change that may block all these servers, and that each of their directors has had just before. */
+type FindCut = (losses: NonEmpty<Loss>) => Change | undefined
+
+function indexCuts(context: Context): FindCut {
+  const { settings } = context
+  const known = new Map<string, Change[]>()
+  const listCuts = (host: string): Change[] =>
+    sumChanges(settings.readChanges(host))
+      .filter(each => ofNetwork.includes(each.kind) && findSeverity(each) === 'drastic')
+      .slice(-maxCuts)
+  return losses => {
+    const [first = [], ...others] = losses[0].directors.map(host =>
+      known
+        .getOrInsertComputed(host, listCuts)
+        .filter(each =>
+          losses.every(loss => doCoincide(each, findStrike(loss)) && mayCause(each, loss, context)),
+        ),
+    )
+    return first.findLast(({ kind }) => others.every(own => own.some(each => each.kind === kind)))
+  }
+}
+
+/** A line of another program, such as a rule of iptables. */
+function readSetting({ kind, within, name, before, after = before }: Change): string {
+  return kind === 'route' ? name : `${within} ${name} ${after}`
+}
+
+function mayCause(change: Change, { manner, servers, directors }: Loss, context: Context): boolean {
+  const setting: string = readSetting(change)
+  const fits: boolean = manner === 'way' || (manner === 'port' && /\breject\b/i.test(setting))
+  // Health checks are not forwarded, and nearly all use TCP.
+  const isAside: boolean = /\b(?:forward|lo)\b|(?<![,\w-])(?:udp|icmp|vrrp|112) /i.test(setting)
+  const hosts: string[] = servers.map(({ address }) => splitAddress(address).host ?? '')
+  if (isRouteAside({ ...change, hosts: directors }, hosts, context)) return false
+  return fits && !isAside && servers.every(each => concerns(setting, splitAddress(each.address)))
+}
+
+/** True unless a setting names only other addresses or ports. */
+function concerns(setting: string, { host = '', port = 0 }: ReturnType<typeof splitAddress>): boolean {
+  const { networks, ports } = readTargets(setting)
+  const hasHost: boolean =
+    networks.length === 0 ||
+    parseAddress(host) === undefined ||
+    networks.some(each => contains(spanOf(each), spanOf(host)))
+  return hasHost && (ports.length === 0 || ports.some(range => isInRange(port, range)))
+}
+
+/** A negated or shortened list may mean any packet. */
+function readTargets(setting: string): Record<'networks' | 'ports', string[]> {
+  if (/!|,\u2026/.test(setting)) return { networks: [], ports: [] }
+  return {
+    networks: setting.split(/[ ,]/).filter(word => parseAddress(word.split(/[/-]/, 1)[0] ?? '')),
+    ports: /\b[sd]ports? ([\d,:-]+)/.exec(setting)?.[1]?.split(',') ?? [],
+  }
+}
+
+/** The change that cuts off the servers may also block clients, adverts and ping. */
+function isSideEffect(fault: Fault, cut: Change, { directors }: Loss, context: Context): boolean {
+  const setting: string = readSetting(cut)
+  const [address = ''] = context.findDirector(directors[0])?.addresses ?? []
+  const isGeneral: boolean = concerns(setting, { host: address })
+  const fits: boolean = fault.alike.every(({ check, rule, host, place, values }) => {
+    // Another director reports that nobody answers ARP.
+    if (rule === 'vip-unanswered') return cut.kind === 'link'
+    if (place === 'VIP' || place === 'service') {
+      const isSilent: boolean =
+        hasTrait(rule, 'silent host') || (values.reason === 'no-answer' && !values.isConnected)
+      return isGeneral && isSilent && context.findVip(host).holders.some(each => directors.includes(each))
+    }
+    if (!directors.includes(host)) return false
+    return rule === 'no-ping-reply' ? isGeneral : findRule(check, rule)?.blames?.includes(cut.kind)
+  })
+  if (!fits) return false
+  const { from, until } = findOnset(fault, context)
+  return from < cut.until && until >= cut.until
+}
+
+/** Finds what some lost servers have in common, but no working server has. */
+
+/** A Scope returns the part of its kind that a loss lies in. */
+type Scope = (loss: Loss) => SharedPart | undefined
+
+const maxNamed: number = 10
+
+const findHost = ({ address }: Server): string => splitAddress(address).host ?? address
+const findPort = ({ address }: Server): string => `${splitAddress(address).port}`
+
+/**
+ * Returns the search for the widest part that a loss may share with the others.
+ * @param losses they have the same directors and the same manner, and have begun together
+ * @param minHosts fewer lost hosts do not show that a network or a port is at fault
+ */
+function indexParts(losses: NonEmpty<Loss>, minHosts: number, context: Context): (loss: Loss) => SharedPart {
+  const [{ manner, directors }] = losses
+  if (manner === 'name') return () => ({ kind: 'resolver' })
+  if (manner !== 'way') return indexServers(losses, each => `${each.address} ${each.defect?.kind}`)
+  const lost = new Set(losses.flatMap(({ servers }) => servers))
+  const others: Server[] = listReachable(directors, context).filter(each => !lost.has(each))
+  const makeScope = (kind: SharedPart['kind'], findName: (server: Server) => string | undefined): Scope => {
+    const working = new Set(others.map(findName))
+    const failing = Map.groupBy(lost, findName)
+    return ({ servers }) => {
+      const [name, ...more] = new Set(servers.map(findName))
+      if (name === undefined || more.length > 0 || working.has(name)) return undefined
+      return new Set(failing.get(name)?.map(findHost)).size < minHosts ? undefined : { kind, name }
+    }
+  }
+  const inAll: Scope = makeScope('all', () => '')
+  const inSubnet: Scope = makeScope('subnet', indexSubnets(directors, context))
+  const onPort: Scope = makeScope('port', findPort)
+  const onHosts = indexServers(losses, findHost)
+  return loss => inAll(loss) ?? inSubnet(loss) ?? onPort(loss) ?? onDirector(loss) ?? onHosts(loss)
+}
+
+/** Another director still reaches the servers. */
+function onDirector({ fault }: Loss): SharedPart | undefined {
+  const { witnesses, reachedByOtherDirector } = fault.cause.values
+  return (witnesses ?? reachedByOtherDirector) ? { kind: 'director' } : undefined
+}
+
+/** The largest loss stands for those that have no further server. */
+function indexServers(
+  losses: readonly Loss[],
+  identify: (server: Server) => string,
+): (loss: Loss) => SharedPart {
+  const sets: Set<string>[] = losses
+    .map(({ servers }) => new Set(servers.map(identify)))
+    .sort((one, other) => other.size - one.size)
+  return ({ servers }) => {
+    const own = new Set(servers.map(identify))
+    return {
+      kind: 'servers',
+      name: [...(sets.find(each => own.isSubsetOf(each)) ?? own)].sort().slice(0, maxNamed).join(),
+    }
+  }
+}
+
+/** The servers on other hosts that these directors reach, or may. A refusal is an answer too. */
+function listReachable(directors: readonly string[], { trees }: Context): Server[] {
+  return trees
+    .filter(({ director }) => directors.includes(director))
+    .flatMap(({ director, balancer, pools }) =>
+      pools
+        .flatMap(({ servers }) => servers)
+        .filter(each => each.host !== director && !isPaused(each))
+        // keepalived does not check a sorry server.
+        .filter(({ defect, isBackup }) =>
+          balancer.proxy ? !defect || locateDefect(defect.kind) !== 'way' : !isBackup,
+        ),
+    )
+}
+
+/** Behind a router, the usual size of a subnet must do. */
+function indexSubnets(
+  [director = '']: readonly string[],
+  { settings }: Context,
+): (server: Server) => string | undefined {
+  const known = new Map<string, string | undefined>()
+  return server =>
+    known.getOrInsertComputed(findHost(server), host =>
+      networkOf(
+        host,
+        settings.findOwnSubnet(director, host)?.prefix ?? (parseAddress(host)?.family === 6 ? 64 : 24),
+      ),
+    )
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { SourceFile } from '../../../../../lib/checks/parsers/keepalived/sources.ts'
-import { describeInclude, readInclude } from '../../../../../lib/checks/parsers/keepalived/syntax/include.ts'
+import { describeInclude, readInclude } from '../../../../../lib/checks/parsers/keepalived/syntax/expand.ts'
 import { changesOf } from '../../../../../lib/checks/parsers/keepalived/version.ts'
 import { sourceFile } from '../../../../support/config-sources.ts'
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { splitEscaped, splitScript } from '../../../../../lib/checks/parsers/keepalived/values/words.ts'
+import { splitEscaped, splitScript } from '../../../../../lib/checks/parsers/keepalived/values/scripts.ts'
 import { anyCharacter } from '../../../../support/any-character.ts'
 
 test.each([
