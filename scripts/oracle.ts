@@ -25,7 +25,7 @@ runSubcommand('oracle', {
     file: 'test/oracle/rules-files/command.ts',
   },
   rulesets: {
-    about: 'the kernel judges 1,000 rule sets of the packet filter',
+    about: 'the kernel judges 1,000 rule sets of the firewall',
     file: 'test/oracle/rulesets/play.ts',
   },
   seeds: {

@@ -23,7 +23,7 @@ Makes a package of each format for each processor in dist/packages, and their SH
   --arch x64|arm64        make packages only for this processor
   --format deb|rpm|tar    make only packages of this format
   --fast                  compress quickly: the packages are twice as large
-  --to DIR                write the packages to this folder
+  --to DIR                write the packages to this directory
   --help                  print this text
 `
 

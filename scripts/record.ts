@@ -3,7 +3,7 @@ import { runSubcommand } from './subcommand.ts'
 
 runSubcommand('record', {
   examples: {
-    about: 'the looks behind the examples of the manual',
+    about: 'the snapshots behind the examples of the manual',
     file: 'test/docs/record.ts',
     needsOffline: true,
   },
@@ -31,7 +31,7 @@ runSubcommand('record', {
     needsOffline: true,
   },
   'shared-causes': {
-    about: 'the looks of pools that fail together',
+    about: 'the snapshots of pools that fail together',
     file: 'test/cluster/record-shared-causes.ts',
     needsOffline: true,
   },

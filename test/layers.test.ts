@@ -304,7 +304,7 @@ describe('dependencies point one way', () => {
 describe('committed files', () => {
   const texts = files.filter(file => !/\.(png|gz)$/.test(file))
 
-  test('do not name a machine: no home or working folder, no registry, no local address', () => {
+  test('do not name a machine: no home or working directory, no registry, no local address', () => {
     const trace =
       /(?<!\/proc\/[^/\s]+)\/(?:home(?!\/lvs-checks\/)|work|root|Users)\/[\w.-]+\/|"resolved": "\w+:|registry\s*=\s*["']?http|localhost:\d{2,5}\/(?:npm|repository)/
     const naming = texts.filter(file => file !== 'test/layers.test.ts')

@@ -112,7 +112,7 @@ async function gatherEvidence(
     tunnelEnds: look?.views.find(each => each.host === name)?.tunnelEnds,
     silence,
   })
-  if (asking === undefined) return useLook('the saved look does not contain such a check')
+  if (asking === undefined) return useLook('the saved snapshot does not contain such a check')
   if (isUnreachable) return useLook('the site file lists it under unreachable-hosts')
   if (isTooMany) return useLook('there are more new servers than --max-hosts allows')
   const calls = listServerCalls(servers).map(each => ({ ...each }))

@@ -160,7 +160,7 @@ async function tryCheck(
   if (there !== undefined) return there
   const isWhole = question !== undefined || type === 'TCP_CHECK' || type === 'PING_CHECK'
   if (!isWhole && !/_GET$|^SMTP/.test(type))
-    return unknown(`the description lacks the question of its ${type}`)
+    return unknown(`the description lacks the request of its ${type}`)
   const fromHere: KnownChecker = { ...checker, source: undefined }
   const verdict = await repeatCheck(fromHere, seconds, asking.probes, asking.deadline)
   if (verdict.result === 'unknown') return unknown(verdict.text)

@@ -102,8 +102,8 @@ export async function predictFromSnapshot(
   const cluster = { ...makeCluster(snapshot), isSaved: found === undefined }
   if (cluster.failure !== undefined) throw new Refusal(cluster.failure.text, cluster.failure.actions)
   if (!hasConfiguration(cluster))
-    throw new Refusal('this look does not contain the configuration of the directors', [
-      fix('Save one on the monitoring host', 'lvs-checks status --site FILE --save look.json'),
+    throw new Refusal('this snapshot does not contain the configuration of the directors', [
+      fix('Save one on the monitoring host', 'lvs-checks status --site FILE --save snapshot.json'),
     ])
   return { cluster, predictions: await predict(questions, cluster, { look: snapshot, found }, context) }
 }
@@ -146,7 +146,7 @@ async function answer(
   const subject = findWithoutAgent(stop ?? reboot ?? (other === undefined ? failing : ''), cluster)
   if (subject !== undefined) {
     if (reboot !== undefined)
-      throw new Refusal(`--reboot must ask the host, but a back end has no agent: use --stop ${subject.name}`)
+      throw new Refusal(`--reboot must ask the host, but a backend has no agent: use --stop ${subject.name}`)
     const predictServer = stop === undefined ? predictServerFailure : predictServerStop
     return addDirectors([predictServer(cluster, subject)], cluster)
   }
@@ -165,7 +165,7 @@ async function answer(
     const heard =
       found && planned
         ? await askAboutBoot(planned, found)
-        : failure('missing', 'a saved look does not contain it', [
+        : failure('missing', 'a saved snapshot does not contain it', [
             fix('Run this command without --from or --at'),
           ])
     const restored = judgeReturn(cluster, host.name, heard)

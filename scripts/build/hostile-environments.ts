@@ -44,7 +44,7 @@ export const hostile: readonly Environment[] = [
     affectsProbes: name.includes(' PATH='),
   })),
   { name: 'stdin closed', variables: {}, redirect: '<&-' },
-  { name: 'stdin a folder', variables: {}, redirect: '</' },
+  { name: 'stdin a directory', variables: {}, redirect: '</' },
   { name: 'stderr closed', variables: {}, redirect: '2>&-' },
   { name: 'stdout closed', variables: {}, redirect: '>&-' },
   {

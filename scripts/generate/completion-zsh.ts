@@ -15,7 +15,7 @@ export function renderZshCompletion(checks: readonly Check[], remark: string): s
     'objects:make the hosts and services of a cluster from keepalived.conf',
     'permissions:what the monitoring agent cannot read on this host, and how to grant it',
     'serve:run the checks for Nagios or Icinga 2 in one process',
-    'install:create a link for each check in a folder',
+    'install:create a link for each check in a directory',
     ...checks.map(check => `${check.name}:${check.summary.replaceAll(':', '\\:')}`),
   ]
   return [

@@ -141,7 +141,7 @@ function renderProgramPage(checks: readonly Check[]): string {
     ),
     ...tagged(
       bold('door'),
-      'Opens or closes the door for the user of the monitoring agent. Through it, the checks of this host see what root sees, but change nothing. Run it as root.',
+      'Opens or closes the privileged helper for the user of the monitoring agent. Through it, the checks of this host see what root sees, but change nothing. Run it as root.',
     ),
     ...tagged(
       `${bold('diff')} ${italic('[HOST ...]')}`,
@@ -165,7 +165,7 @@ function renderProgramPage(checks: readonly Check[]): string {
     ),
     ...tagged(
       `${bold('docs')} ${italic('[PAGE]')}`,
-      'Prints a page of the manual. Without arguments, it lists the pages and shows their folder.',
+      'Prints a page of the manual. Without arguments, it lists the pages and shows their directory.',
     ),
     '.SS Checks',
     ...checks.flatMap(check => tagged(`${bold(check.name)}(1)`, `${check.summary}.`)),

@@ -72,7 +72,7 @@ function renderOfAgent(check: Check, call: Call): string[] {
   const host = check.name === 'check_lvs_realserver' ? 'web1' : 'lvs1'
   const line = `command[${check.name}]=${nrpeLine([`${systems.debian.plugins}/${check.name}`, ...wordsOf(call, check)])}`
   return [
-    `In the NRPE configuration of the host. On Red Hat, the folder is ${systems.redhat.plugins}.`,
+    `In the NRPE configuration of the host. On Red Hat, the directory is ${systems.redhat.plugins}.`,
     '',
     '```',
     line,

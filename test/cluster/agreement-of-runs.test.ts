@@ -109,7 +109,7 @@ const anyState = fc.constantFrom<Partial<Director>>(
   { description: { loaded: 'no', loadedAgo: 600 } },
 )
 
-test('a second run with stored data, and a saved look, say the same as the first run', async () => {
+test('a second run with stored data, and a saved snapshot, say the same as the first run', async () => {
   await fc.assert(
     fc.asyncProperty(
       anyConfig,

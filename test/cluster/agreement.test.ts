@@ -162,7 +162,7 @@ test.each(takeSample(played, 6).map(each => [each.name, each] as const))(
     // A recording is a saved look already.
     if (truth === undefined) return
     const saved = new Views(openSnapshot(writeSavedSnapshot({ look: views.look })))
-    expect.soft(await listAllWords(saved), 'the saved look').toEqual(await listAllWords(views))
+    expect.soft(await listAllWords(saved), 'the saved snapshot').toEqual(await listAllWords(views))
   },
 )
 
@@ -183,7 +183,7 @@ describe('the properties do not hold merely because nothing is safe', () => {
 
   test.each([
     ['DR', 'the director drops packets'],
-    ['local', 'the active director lacks its back ends'],
+    ['local', 'the active director lacks its backends'],
     ['local', 'the proxy is stopped on the active director'],
   ] as const)('a failover cures it: %s, %s', async (delivery, fault) => {
     expect(await listSafe({ ...healthy, applications: [{ delivery, fault }] })).toContain('lvs1 dies')

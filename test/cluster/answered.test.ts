@@ -16,7 +16,7 @@ const unloaded: Snapshot = {
 }
 
 test.each<[string, Snapshot, string, string, string, string]>([
-  ['a rule', healthy, 'd1', 'check_lvs_director', 'firewall-refuses', 'our request works'],
+  ['a rule', healthy, 'd1', 'check_lvs_director', 'firewall-refuses', 'the test request succeeds'],
   [
     'strict mode',
     healthy,

@@ -36,22 +36,22 @@ test.each([
   )
 })
 
-test('the first line names each back end once, for both directors', async () => {
+test('the first line names each backend once, for both directors', async () => {
   expect(await run(runStatus, 'app2-down')).toMatch(
-    /Back end app2 \(192.0.2.32:80\) is down on d1 and d2: connection refused for \d+ s. app1 serves all clients\n/,
+    /Backend app2 \(192.0.2.32:80\) is down on d1 and d2: connection refused for \d+ s. app1 serves all clients\n/,
   )
   expect(await run(runStatus, 'both-down')).toMatch(
-    / 192.0.2.10:80 and :443\. d1 and d2 cannot use back ends app1 and app2: connection refused\n/,
+    / 192.0.2.10:80 and :443\. d1 and d2 cannot use backends app1 and app2: connection refused\n/,
   )
 })
 
-test('the metrics have the back ends', async () => {
+test('the metrics have the backends', async () => {
   const metrics = await run(runStatus, 'app2-down', '--output', 'prometheus')
   const values = [...metrics.matchAll(/^lvs_real_server_up.*host="d1".*:443",real_server="(\w+)".* (\d)$/gm)]
   expect(values.map(([, name, value]) => `${name} ${value}`)).toEqual(['app1 1', 'app2 0'])
 })
 
-test('what-if plays the death of each back end', async () => {
+test('what-if plays the death of each backend', async () => {
   expect(await run(runWhatIf, 'both-up')).toMatch(/^app1 dies +safe .*\napp2 dies +safe /m)
   expect(await run(runWhatIf, 'app2-down')).toMatch(
     /not safe: if app1 dies.*\nbecause: app1 is the last working/,

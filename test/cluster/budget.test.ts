@@ -55,7 +55,7 @@ describe('each recording', () => {
       // A weakness of the next failover is a second fault.
       .filter(mail => !isOk(mail) && !/and \d+ more fault/.test(mail[0] ?? ''))
     const hasStep = (mail: readonly string[]): boolean =>
-      /(?:^|\. )(?:fix it|look next|look first)\b.*: /im.test(mail.slice(0, 3).join('\n'))
+      /(?:^|\. )(?:fix it|next step|first step)\b.*: /im.test(mail.slice(0, 3).join('\n'))
 
     expect(mails.length).toBeGreaterThan(isSampling ? 2 : bySweep(20, 450))
     expect(mails.filter(({ length }) => length > 6)).toEqual([])
@@ -72,7 +72,7 @@ describe('each recording', () => {
   test('a step that undoes a change has that change beside it', () => {
     const answers: string[] = scenes.flatMap(({ top, mails }) => [top, ...mails]).map(each => each.join('\n'))
     const undoing: string[] = answers.filter(each =>
-      /^(?:fix it|look first).*: (?:Undo th|Re\w+ this rule)/m.test(each),
+      /^(?:fix it|first step).*: (?:Undo th|Re\w+ this rule)/m.test(each),
     )
     expect(undoing.length).toBeGreaterThan(isSampling ? 0 : 5)
     expect(undoing.filter(each => !/\bchanged (?:at|between)/.test(each))).toEqual([])
@@ -86,7 +86,7 @@ describe('each recording', () => {
         .map(each => each.toLowerCase())
       return (
         new Set(sentences).size < sentences.length ||
-        /our own requests (?:still )?work.*\n *Only our own requests? \w+ seen$/ims.test(lines.join('\n')) ||
+        /test requests (?:still )?work.*\n *Only test requests? \w+ seen$/ims.test(lines.join('\n')) ||
         (/\.{3}$/.test(lines[0] ?? '') && !/^ *\.{3} /.test(lines[1] ?? ''))
       )
     }
@@ -139,7 +139,7 @@ test('a healthy status counts the gaps that it has no room for', () => {
   )
 })
 
-test('status omits a weakness of UDP if a missing protocol has caused it', () => {
+test('status omits a failover risk of UDP if a missing protocol has caused it', () => {
   const text: string = readSnapshot('random-changes/nat/protocol')
   const listRemarks = (saved: string): string => makeStatus(openSnapshot(saved)).remarks.join()
 

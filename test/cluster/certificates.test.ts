@@ -75,7 +75,7 @@ describe('--certificates only', () => {
     )
   })
 
-  test('a saved look has the same answer', () => {
+  test('a saved snapshot has the same answer', () => {
     const snapshot = withStandby(9.5)
     const read = readSavedSnapshot(writeSavedSnapshot({ look: snapshot }))
     expect(read.ok && tell(read.value.look)).toBe(tell(snapshot))

@@ -85,7 +85,7 @@ describe('the neighbour entry of the monitoring host', () => {
     }
   }
 
-  test('is the cause if it points to the other director, and the holder announces each VIP', async () => {
+  test('is the cause if it points to the other director, and the owner announces each VIP', async () => {
     const { look } = await watch({})
     expect(listRules(look)).toEqual(['vip-not-announced'])
     expect(readSteps(look)).toMatch(
@@ -112,7 +112,7 @@ describe('the neighbour entry of the monitoring host', () => {
   })
 
   test.each<[string, Situation]>([
-    ['it points to the holder', { mac: macs.d1 }],
+    ['it points to the owner', { mac: macs.d1 }],
     ['it has a virtual MAC', { mac: '00:00:5e:00:01:33' }],
     ['it is permanent, so that no announcement changes it', { state: 'PERMANENT' }],
     ['the VIP has moved there meanwhile', { after: silentPair('d2') }],
@@ -258,6 +258,6 @@ describe('the standby is the witness if the agent of the MASTER is silent', () =
   test('its empty pool alone is no outage', () => {
     const snapshot = withSilentAgent(pairRecordings.open('standby-not-allowed-by-back-ends'), 'd1')
     expect(ask(snapshot, '--about', 'clients').state).toBe('OK')
-    expect(ask(snapshot, '--about', 'redundancy').line).toContain('d2 cannot use back ends')
+    expect(ask(snapshot, '--about', 'redundancy').line).toContain('d2 cannot use backends')
   })
 })

@@ -71,7 +71,7 @@ test('each first line begins with the clients or with what is CRITICAL, and name
     if (isUnfelt) expect(status[0], name).not.toMatch(/CRITICAL: (our own|clients are|\w+ still)/)
     else
       expect(status[0], name).toMatch(
-        /^shop is [A-Z]+: (?:(?:some )?clients |our own requests |.* accepts? connections\. )/,
+        /^shop is [A-Z]+: (?:(?:some )?clients |test requests |.* accepts? connections\. )/,
       )
     if (place !== 'director' && place !== 'real server') continue
     const hosts = [host, peer, 'both directors', ...(isOneHost ? [''] : [])].filter(
@@ -118,8 +118,8 @@ describe('each scene of the lab', () => {
         expect(rest.join().replaceAll('\\_', ''), name).not.toMatch(/[`~$&|'"<>;\\]/)
         expect(`LVS CLUSTER ${state} - ${line}`.slice(0, 160), name).toMatch(
           state === 'OK'
-            ? / - (?:Our own requests work|Nothing is broken beyond)/
-            : / - (?:Some clients|Clients|Our own requests) .*?\. \S+/,
+            ? / - (?:Test requests succeed|Nothing is broken beyond)/
+            : / - (?:Some clients|Clients|Test requests) .*?\. \S+/,
         )
         for (const other of rest)
           expect(line, name).not.toContain(other.replace(/^ *(?:hint: |\\_ \[\w+\] )/, ''))

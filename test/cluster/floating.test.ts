@@ -91,7 +91,7 @@ describe('a floating address', () => {
     expect(listCauses(facts)).toEqual(['CRITICAL d1 floating-misplaced missing'])
   })
 
-  test('two MASTERs follow from a packet filter', () => {
+  test('two MASTERs follow from a firewall', () => {
     const filter = reportOf({ host: 'd2', check: 'check_lvs_director' }, 'firewall', 'it drops', {
       variant: 'adverts',
       state: 'WARNING',

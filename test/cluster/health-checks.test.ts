@@ -72,10 +72,13 @@ describe('clients fail, but the health check passes', () => {
   const errors = 'real-server-broken-behind-healthy-vip'
 
   test.each<[scene: string, expected: string[], changes?: Changes]>([
-    ['service-answers-errors', ['blind', 'only opens a connection', 'an HTTP_GET with path /']],
-    ['service-hung-with-health', ['blind', 'only opens a connection']],
-    [errors, ['blind', 'asks for /health instead of /']],
-    [errors, ['blind', 'r4 has no health check'], { config: replaceChecks('') }],
+    [
+      'service-answers-errors',
+      ['does not detect this', 'only opens a connection', 'an HTTP_GET with path /'],
+    ],
+    ['service-hung-with-health', ['does not detect this', 'only opens a connection']],
+    [errors, ['does not detect this', 'asks for /health instead of /']],
+    [errors, ['does not detect this', 'r4 has no health check'], { config: replaceChecks('') }],
     [errors, ['port 81 instead of 80'], { config: replaceChecks('TCP_CHECK {\nconnect_port 81\n}\n') }],
     [errors, ['only uses ping'], { config: replaceChecks('PING_CHECK {\n}\n') }],
     [errors, ['not send the Host name www.example.com'], { config: askStartPage, site: nameClient }],
@@ -102,13 +105,13 @@ describe('clients fail, but the health check passes', () => {
     ['keepalived has removed the real server', 'service-stopped', {}],
     ['the director is at fault', 'port-filtered-on-director', {}],
   ])('it is not called blind if %s', (_, scene, changes) => {
-    expect(read(configure(recorded(scene), changes))).not.toContain('blind')
+    expect(read(configure(recorded(scene), changes))).not.toContain('does not detect this')
   })
 
   test('a TCP_CHECK is not called blind if the real server accepts no connection', () => {
     const silent = setValues({ isConnected: undefined })
     const facts = changeProblems(recorded('service-hung-with-health'), 'check_vip_service', silent)
-    expect(read(configure(facts))).not.toContain('blind')
+    expect(read(configure(facts))).not.toContain('does not detect this')
   })
 })
 
@@ -172,7 +175,7 @@ describe('a UDP service', () => {
   test('a TCP_CHECK is blind to its silence', () => {
     const config: Change = text => text.replaceAll(/UDP_CHECK \{[^}]*/g, 'TCP_CHECK {\n')
     const facts = configure(withReports(healthy, failing('vip-failed', 'no-answer')), { config, site })
-    expect(read(facts)).toMatch(/53\/udp is blind to this: it uses TCP instead of UDP.*a DNS_CHECK/s)
+    expect(read(facts)).toMatch(/53\/udp does not detect this: it uses TCP instead of UDP.*a DNS_CHECK/s)
   })
 
   test('a wrong source is a fault of its own, and its hint fits the forwarding method', () => {

@@ -94,7 +94,7 @@ describe('a role that comes and goes', () => {
     const facts = withReports(healthy, flapping('d1'), flapping('d2'))
     const { causes, explain } = diagnose(withLogs(facts, { d1: [...master, ...failing], d2: standby }))
     expect(causes).toMatchObject([{ alike: [{ host: 'd1' }] }])
-    expect(causes.map(explain)).toMatchObject([{ steps: [{ label: 'look next on d1' }, {}] }])
+    expect(causes.map(explain)).toMatchObject([{ steps: [{ label: 'next step on d1' }, {}] }])
   })
 
   test('without the log of the MASTER, the network is not blamed', () => {

@@ -39,7 +39,7 @@ function withoutVips(...lost: readonly string[]): Snapshot {
 }
 
 describe('a cause explains only what it can cause', () => {
-  test('an empty table hurts clients on the director with the VIPs, but not on the other one', () => {
+  test('an empty table affects clients on the director with the VIPs, but not on the other one', () => {
     const empty = (host: string) => reportOf(director(host), 'table-empty', 'the IPVS table is empty')
     expect(causesWith(refused(80), empty('d1'))).toEqual(['d1 table-empty'])
     expect(causesWith(refused(80), empty('d2'))).toEqual(['192.0.2.10 refused', 'd2 table-empty'])
@@ -76,7 +76,7 @@ describe('a cause explains only what it can cause', () => {
       values: { connections: 8 },
     })
     expect(explainAll(withReports(healthy, serviceDown('r4'), outage)).map(describeWhole)).toEqual([
-      'all fail. Its cause is unknown, but other faults lie on its way',
+      'all fail. Its cause is unknown, but other faults lie on its path',
       'on r4, nothing listens on port 80',
     ])
   })
@@ -168,7 +168,7 @@ test('without a cause, it says what is certain, and advises only what sees more 
   ]
   expect(show(facts).split('\n').slice(1, 4)).toEqual([
     '  No check has found the cause',
-    `look next ${steps[0]}`,
+    `next step ${steps[0]}`,
     `then ${steps[1]}`,
   ])
   const reports = facts.reports.map(each => (each.host === 'r2' ? { ...each, filterGrant: '' } : each))
@@ -176,7 +176,7 @@ test('without a cause, it says what is certain, and advises only what sees more 
     show({ ...facts, reports })
       .split('\n')
       .slice(2, 5),
-  ).toEqual(['look next on r2, as root: lvs-checks status', ...steps.map(step => `then ${step}`)])
+  ).toEqual(['next step on r2, as root: lvs-checks status', ...steps.map(step => `then ${step}`)])
 })
 
 test('a WARNING that hurts users comes before a CRITICAL that does not', () => {
@@ -200,7 +200,7 @@ test('services that fail in the same way are one sentence, and others are not', 
 test('agents that do not answer are one sentence, and not "down"', () => {
   expect(diagnose(withReports(healthy, silent('r1'), silent('r2')))).toMatchObject({
     state: 'UNKNOWN',
-    sentence: 'our own requests work via d1. NRPE gets no results from r1 and r2: connection refused',
+    sentence: 'test requests succeed via d1. NRPE gets no results from r1 and r2: connection refused',
   })
 })
 
@@ -209,7 +209,7 @@ describe('check_lvs_cluster', () => {
 
   test('has the clients and the cause in the first line, and the fix if it has room', async () => {
     expect((await judge(check, { argv, facts: recorded('keepalived-stopped') })).text).toMatch(
-      /^keepalived on d1 .*\. Our own requests still work via d2\. Fix it on d1: systemctl start keepalived$/,
+      /^keepalived on d1 .*\. Test requests still succeed via d2\. Fix it on d1: systemctl start keepalived$/,
     )
     expect(await judge(check, { argv, facts: recorded('keepalived-killed') })).toMatchObject({
       state: 'CRITICAL',
@@ -236,7 +236,7 @@ describe('a rule that says nothing about its links', () => {
     explainAll(withReports(healthy, ...reports)).map(describeWhole)
 
   test.each([
-    ['the holder', later('d1', {})],
+    ['the owner', later('d1', {})],
     ['its VIP', later('d1', { about: { vips: ['192.0.2.10'] } })],
     ['its instance', later('d1', { about: { instances: ['VI_WEB'] } })],
     ['its interface', later('d1', { about: { interfaces: ['eth0'] } })],

@@ -30,7 +30,7 @@ describe.each(takeSample(scenarios, 16))('$name', ({ name, faults }) => {
     expect(lines.filter(({ length }) => length > 80)).toEqual([])
     expect(lines.length).toBeLessThanOrEqual(24)
     expect(lines.filter(line => / up .*<(?:==|-) /.test(line))).toEqual([])
-    const marks = new Set(lines.join('\n').match(/look here|fault \d/g))
+    const marks = new Set(lines.join('\n').match(/(?<=[A-Z], )cause\b|fault \d/g))
     // Two faults of one host share a mark.
     expect(marks.size).toBeGreaterThanOrEqual(faults.length)
     expect(marks.size).toBeLessThanOrEqual(causes.length)

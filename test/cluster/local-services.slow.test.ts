@@ -70,7 +70,7 @@ need(...pairNeeds)('HAProxy on the directors, by NRPE and without a site file', 
       ask('m', ...directors.map(addressOf), '--ssh'),
       ask('d2'),
     ])
-    expect(whole).toMatch(/^shop is OK: d1 holds 1 VIP, and 1 service runs on 2 back ends/)
+    expect(whole).toMatch(/^shop is OK: d1 holds 1 VIP, and 1 service runs on 2 backends/)
     expect(bare).toMatch(/^lvs is OK: .* are open, but no request was sent\n[\s\S]*"192.0.2.10:80"/)
     // The commands of NRPE name the service.
     expect(own).toMatch(/^d2 is OK: it is BACKUP, and 192.0.2.10:80 is open, but no request was sent\n/)
@@ -93,7 +93,7 @@ need(...pairNeeds)('HAProxy on the directors, by NRPE and without a site file', 
       askByNrpe(),
     ])
     await editBoth(' accept-proxy', '')
-    expect(named).toMatch(/^shop is OK: d1 holds 1 VIP, and 2 services run on 2 back ends\n/)
+    expect(named).toMatch(/^shop is OK: d1 holds 1 VIP, and 2 services run on 2 backends\n/)
     expect(unnamed).toMatch(/^shop is CRITICAL: .*\nor: If its clients send the PROXY protocol/s)
   }, 300_000)
 
@@ -101,7 +101,7 @@ need(...pairNeeds)('HAProxy on the directors, by NRPE and without a site file', 
     await edit('d2', ':808', ':908')
     await pair.untilPrinted('d2', 'journalctl -u haproxy -o cat', /has no server available/)
     expect(await askByNrpe()).toMatch(
-      /^shop is WARNING: .* no back end on d2: .*d2 would not serve after a failover/s,
+      /^shop is WARNING: .* no backend on d2: .*d2 would not serve after a failover/s,
     )
   }, 300_000)
 

@@ -97,17 +97,17 @@ const scriptFails = (values: SentProblem['values']): Report =>
   })
 const deadStandby: Situation = { sockets: ['open', 'closed'], answers: ['well', 'none'], reports: [unready] }
 
-describe('a rule of the packet filter, on both directors', () => {
+describe('a rule of the firewall, on both directors', () => {
   const actions = [fix('Remove the rule', 'iptables -D INPUT 2')]
   const check = 'check_lvs_realserver'
-  const onHolder = reportOf({ host: 'd1', check }, 'firewall-refuses', 'the packet filter blocks port 80', {
+  const onHolder = reportOf({ host: 'd1', check }, 'firewall-refuses', 'the firewall blocks port 80', {
     about,
     actions,
     clients: 'all fail',
     values: { role: 'holder', filterRule: 'drop 80' },
   })
   const onStandby = (filterRule: string): Report =>
-    reportOf({ host: 'd2', check }, 'standby-unready', 'the packet filter blocks port 80', {
+    reportOf({ host: 'd2', check }, 'standby-unready', 'the firewall blocks port 80', {
       about,
       actions,
       state: 'WARNING',
@@ -118,7 +118,7 @@ describe('a rule of the packet filter, on both directors', () => {
   test('beside an answer, it is one WARNING with both facts, and without the command', () => {
     const views = view(onHolder, onStandby('drop 80'))
     expect([views.check('clients').state, views.check('redundancy').state]).toEqual(['WARNING', 'OK'])
-    expect(views.status.sentence).toContain('our request works, although the packet filter blocks')
+    expect(views.status.sentence).toContain('the test request succeeds, although the firewall blocks')
     expect(views.text).toMatch(/^no alarm: on d2, .*blocks port 80/m)
     expect(views.text).not.toContain('iptables -D')
   })
@@ -249,12 +249,12 @@ describe('a standby', () => {
   test('a certificate that expires soon does not keep it from serving', () => {
     const soon = { rule: 'certificate-expires', symptom: 'expires in 9 days', doesHurt: false } as const
     expect(diagnose({ answers: ['well', soon] }).sentence).toMatch(
-      /^our own requests work via d1\. The standby d2 still answers/,
+      /^test requests succeed via d1\. The standby d2 still answers/,
     )
   })
 
   test.each<[string, Situation]>([
-    ['the holder fails at its own address too', { answers: [error, error] }],
+    ['the owner fails at its own address too', { answers: [error, error] }],
     ['no request reaches it', { answers: ['none', 'none'] }],
     ['it listens only on the VIP', { sockets: ['VIP only', 'VIP only'], answers: ['none', 'none'] }],
     ['another program answers at its own address', { sockets: ['VIP only', 'VIP only'] }],
@@ -305,7 +305,7 @@ test('if the two calls of an agent disagree about a VIP, all directors are asked
 })
 
 test.each<[string, Situation['sockets'], boolean[]]>([
-  ['the holder listens', ['open', 'open'], [true, false, false]],
+  ['the owner listens', ['open', 'open'], [true, false, false]],
   ['a script may be starting the service', ['closed', 'not started'], [true, true, true]],
   ['nothing would start it', ['closed', 'open'], [false, false, false]],
 ])('after a refused connection, who is asked again if %s', (_, sockets, expected) => {

@@ -144,14 +144,14 @@ describe('no mail comes for', () => {
     expect(await watch.see({ ...healthy, views })).toEqual([])
   })
 
-  test('a source behind a door that has failed', async () => {
+  test('a source behind a privileged helper that has failed', async () => {
     const doors = ['d1', 'd2'].map(host =>
-      reportOf({ host, check: 'check_lvs_director' }, 'door-failed', 'the door is closed', {
+      reportOf({ host, check: 'check_lvs_director' }, 'door-failed', 'the privileged helper is closed', {
         state: 'WARNING',
       }),
     )
     const watch = await startWith(healthy)
-    expect(await watch.see(withReports(lost, ...doors))).toEqual(mails(/the door is closed/))
+    expect(await watch.see(withReports(lost, ...doors))).toEqual(mails(/the privileged helper is closed/))
   })
 })
 

@@ -83,7 +83,7 @@ describe('the agent', () => {
     expect(listFolder).toHaveBeenCalledTimes(2)
   })
 
-  test('reads the packet filter once for all checks, but the addresses each time', async () => {
+  test('reads the firewall once for all checks, but the addresses each time', async () => {
     const command = vi.fn(async () => missing)
     const deadline = makeManualDeadline(undefined, 30)
     const probes = shareSources({ ...world, command }, deadline)

@@ -118,7 +118,7 @@ describe('a network that only the directors reach', () => {
     expect(listCauses({ inUse: [], isServed: false, more })[0]).toBe('real-server-missing d1')
   })
 
-  test('is not the cause of an outage behind NAT, and the steps name the way back', () => {
+  test('is not the cause of an outage behind NAT, and the steps name the return path', () => {
     expect(listCauses({ isServed: false })).toEqual([`no-answer ${vip}`])
     expect(show(takeSnapshot({ isServed: false }))).toContain('With NAT, the answers must pass d1')
   })

@@ -42,8 +42,8 @@ describe('the site file', () => {
   })
 
   test.each([
-    ['1', '2:10: traffic: expected off, on, or limits such as'],
-    ['[off]', '2:10: traffic: expected off, on, or limits such as'],
+    ['1', '2:10: traffic: expected off, on, or thresholds such as'],
+    ['[off]', '2:10: traffic: expected off, on, or thresholds such as'],
     ['{ warning: 0.05 }', '2:21: traffic.warning: expected at least 0.5 %'],
     ['{ critical: much }', '2:22: traffic.critical: expected a percentage'],
     ['{ warning: 30, critical: 10 }', '2:10: traffic: warning must not be above critical'],
@@ -132,7 +132,7 @@ describe('the numbers', () => {
       served: [{ keys: ['192.0.2.10:80', '192.0.2.10:443'], traffic: [makeTraffic({ share: at })] }],
     }))
     const snapshot: Snapshot = { ...measured, views: [...measured.views, ...views] }
-    expect(show(snapshot)).toMatch(/r2 .* fails +100 % failed.*<== CRITICAL/)
+    expect(show(snapshot)).toMatch(/r2 .* fails .*100 % failed.*<== CRITICAL/)
     expect(show(snapshot)).not.toContain('╔')
     expect(ask(snapshot).output).toContain('request_rate=40;')
   })

@@ -167,7 +167,7 @@ describe('the program of a real server', () => {
   })
   test.each([
     ['a burst', [queue(101, 500)], /^WARNING .* dropped 100 attempts/],
-    ['a burst before the last look', [queue(101, 500), {}], /^$/],
+    ['a burst before the last snapshot', [queue(101, 500), {}], /^$/],
     ['a few drops', [queue(10, 20)], /^$/],
     ['a tiny share', [queue(101, 90_000)], /^$/],
     ['another port', [queue(101, 500, 9100)], /^$/],
@@ -205,7 +205,7 @@ describe('nginx', () => {
   const line = (message: string, level = 'crit'): string =>
     `2026/01/02 03:04:05 [${level}] 7#7: *9 ${message}, client: 192.0.2.66, request: "GET /secret HTTP/1.1"`
 
-  test('needs the folders that its file names', () => {
+  test('needs the directories that its file names', () => {
     const text: string = `events { worker_connections 768; } http { client_body_temp_path /up; proxy_temp_path /down;
       proxy_cache_path /cache keys_zone=a:1m; access_log /logs/a.log; error_log /dev/stderr; }`
     const expected = { temporary: ['/up', '/down'], logs: ['/logs'], caches: ['/cache'], connections: 768 }
@@ -232,7 +232,7 @@ describe('nginx', () => {
 })
 
 describe('resent segments', () => {
-  test('do not contain handshakes and needless copies, and a first look does not wait', async () => {
+  test('do not contain handshakes and needless copies, and a first snapshot does not wait', async () => {
     const counters = (factor: number) => ({
       '/proc/net/snmp': `Tcp: RetransSegs\nTcp: ${900 * factor}\n`,
       '/proc/net/netstat': `TcpExt: TCPSynRetrans TCPDSACKRecvSegs TCPOrigDataSent\nTcpExt: ${[800, 90, 900].map(each => each * factor).join(' ')}\n`,
@@ -289,11 +289,15 @@ SYN-SENT 0 1 192.0.2.2:4000 192.0.2.21:80
 
   test.each<[string, Snapshot, RegExp]>([
     ['a director', lookWith({ d1: lossy }), /clients may wait .* d1 loses packets: it has resent 10 %/],
-    ['a standby', lookWith({ d2: lossy }), /work via d1\. d2 loses packets/],
+    ['a standby', lookWith({ d2: lossy }), /succeed via d1\. d2 loses packets/],
     ['a real server', lookWith({ r1: lossy, r2: resend(5_000, 0, {}) }), /r1 loses packets/],
     ['the way to many clients', lookWith({ d1: resend(5_000, 500, wide) }), /between d1 and others/],
     ['a way that loses 5 %', lookWith({ d1: resend(5_000, 240, wide) }), /between d1 and others/],
-    ['the way of all real servers', lookWith({ r1: lossy, r2: resend(5_000, 450, wide) }), /common way/],
+    [
+      'the way of all real servers',
+      lookWith({ r1: lossy, r2: resend(5_000, 450, wide) }),
+      /path that they share/,
+    ],
   ])('show a loss of %s', (_, snapshot, expected) => {
     expect(makeStatus(snapshot).state).toBe('WARNING')
     expect(show(snapshot)).toMatch(expected)

@@ -145,9 +145,9 @@ describe('refuses', () => {
     ['it is cut off after 1,000 bytes', () => good.slice(0, 1_000)],
     ['its JSON is damaged in line 2, column 1', () => good + good],
     ['its JSON is damaged near \'{"format":x,"version\'', () => good.replace('1', 'x')],
-    ['it is JSON, but not a saved look', () => 'null'],
+    ['it is JSON, but not a saved snapshot', () => 'null'],
     [
-      'it is the output of status --output json, not a saved look',
+      'it is the output of status --output json, not a saved snapshot',
       () => renderStatusJson(makeStatus(healthy)),
     ],
     ['a later version has saved it, in format 2', () => '{"format":2}'],

@@ -24,7 +24,7 @@ need(
     const { stdout, megabytes } = await run('status', '-t', '60', '--html', page)
     expect(stdout).toMatch(/^shop is CRITICAL: .*203\.0\.113\.7 /)
     expect(stdout).toContain(
-      'look next: Check the packet filters and routes between the monitoring host and 203.0.113.7',
+      'next step: Check the firewalls and routes between the monitoring host and 203.0.113.7',
     )
     // Its neighbours have no agents here. They are asked early, but nothing points to them.
     expect(stdout).not.toContain('fault 2')
@@ -33,7 +33,7 @@ need(
     expect(stdout.split('\n').length).toBeLessThanOrEqual(24)
     // These agents lack the command for the log, but the page gets all other results.
     expect(readFileSync(page, 'utf8')).toMatch(
-      /Our own requests work.*lvs1<\/span><b>MASTER.*1999 agents not asked/s,
+      /Test requests succeed.*lvs1<\/span><b>MASTER.*1999 agents not asked/s,
     )
     expect(megabytes).toBeLessThan(400)
     // Eight through each VIP, and one to each real server that answers. `npm run bench` measures the time.

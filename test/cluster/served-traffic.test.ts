@@ -50,10 +50,12 @@ test('one real server does not stand for those without a log', () => {
   expect(showWith({ r2: serve(web, 60) })).toMatchInlineSnapshot(`
     "shop is WARNING: 30 % of the requests for 192.0.2.10:80 on r2 have failed in the last minute. r2 answers 502, although it passes its health check
       60 of 200 requests have failed
-    look next: On r2, read the log of the application
+    next step: On r2, read the log of the application
     more: lvs-checks explain requests-failing"
   `)
-  expect(showWith({ r2: serve(web, 0) })).toContain('none failed. No source shows the answers of r1')
+  expect(showWith({ r2: serve(web, 0) })).toContain(
+    'none failed. No log or counter shows the responses of r1',
+  )
 })
 
 test('behind NAT, the port of the real server counts', () => {
@@ -61,7 +63,7 @@ test('behind NAT, the port of the real server counts', () => {
     "shop is CRITICAL: 50 % of the requests for 192.0.2.10:8081 and [2001:db8::10]:8081 have failed in the last minute. n1 answers 502, although it passes...
       ... its health check
       100 of 200 requests have failed
-    look next: On n1, read the log of the application
+    next step: On n1, read the log of the application
     more: lvs-checks explain requests-failing"
   `)
 })

@@ -25,14 +25,14 @@ describe('pools that fail together', () => {
   it.each([
     [
       'filter',
-      'all 6 websites. d1 and d2 reach none of their back ends since their packet filter changed',
+      'all 6 websites. d1 and d2 reach none of their backends since their firewall changed',
       'Restore this rule',
     ],
-    ['port', 'reach no back end on port 8080', 'blocks port 8080'],
-    ['subnet', 'reach no back end in 198.51.100.0/24 since their packet filter changed', 'Remove this rule'],
-    ['route', 'reach no back end in 203.0.113.0/24 since their routes changed', 'Undo this change'],
-    ['switch', 'reach no back end in 198.51.100.0/24: connection timed out', 'ip route get 198.51.100.33'],
-    ['host', 'cannot reach back ends shop1 and www2 on 192.0.2.32', 'ping -c 3 192.0.2.32'],
+    ['port', 'reach no backend on port 8080', 'blocks port 8080'],
+    ['subnet', 'reach no backend in 198.51.100.0/24 since their firewall changed', 'Remove this rule'],
+    ['route', 'reach no backend in 203.0.113.0/24 since their routes changed', 'Undo this change'],
+    ['switch', 'reach no backend in 198.51.100.0/24: connection timed out', 'ip route get 198.51.100.33'],
+    ['host', 'cannot reach backends shop1 and www2 on 192.0.2.32', 'ping -c 3 192.0.2.32'],
   ])('have one cause and one step: %s', (name, cause, step) => {
     const { line, rest, mail } = ask(open(name), '--about', 'clients')
     expect(line).toContain(cause)
@@ -44,7 +44,7 @@ describe('pools that fail together', () => {
     const snapshot: Snapshot = openSnapshot(readSnapshot('random-changes/dr/output-policy-2'))
     expect(listKinds(snapshot)).toEqual(['all'])
     expect(ask(snapshot, '--about', 'clients').line).toContain(
-      'none of their real servers since their packet filter',
+      'none of their real servers since their firewall',
     )
   })
 
@@ -55,7 +55,7 @@ describe('pools that fail together', () => {
 
   it('are one fault of the standby', () => {
     expect(ask(open('standby'), '--about', 'clients').state).toBe('OK')
-    expect(ask(open('standby'), '--about', 'redundancy').line).toContain('d2 reaches none of its back ends')
+    expect(ask(open('standby'), '--about', 'redundancy').line).toContain('d2 reaches none of its backends')
   })
 
   it('mark the directors in the picture, but only if these have changed', () => {
@@ -67,12 +67,12 @@ describe('pools that fail together', () => {
 
   it('share the resolver', () => {
     const { mail } = ask(withoutPast(open('resolver')), '--about', 'clients')
-    expect(mail).toMatch(/cannot resolve the names of 3 back ends\n.*Check the name servers/)
+    expect(mail).toMatch(/cannot resolve the names of 3 backends\n.*Check the name servers/)
   })
 
   it('blame no change without a past', () => {
     const { line } = ask(withoutPast(open('filter')), '--about', 'clients')
-    expect(line).toContain('none of their back ends: connection timed out')
+    expect(line).toContain('none of their backends: connection timed out')
   })
 
   it('stay apart if only two hosts die, although that empties a subnet, or if they fail in different ways', () => {

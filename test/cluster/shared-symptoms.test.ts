@@ -23,7 +23,7 @@ test.each([
   ['a service and its websites do not answer', 'nginx/tcp-notsent-lowat-6', 'no-answer'],
   ['the clients of three pools get 500', 'nginx/application-3', 'requests-failing'],
   ['a real server fails on two ports', 'dr/application', 'server-outlier'],
-  ['our request meets the dead back end of its website', 'nginx/input-policy-6', 'back-end-down'],
+  ['our request meets the dead backend of its website', 'nginx/input-policy-6', 'back-end-down'],
   ['one of two filtered directors has another change too', 'dr/input-policy-3', 'real-server-filtered'],
   ['keepalived leaves its VIPs behind after a mistake in its file', 'dr/virtual-router-id-3', 'vrrp-stops'],
   ['a director stops using ARP', 'haproxy/arp-5', 'no-back-end'],

@@ -100,7 +100,7 @@ describe.each(clusters.slice(0, bySweep(1, clusters.length)))('%s', (_, director
     'cluster --configuration --generated nagios:0a1b',
     'cluster --standby',
     'failover',
-  ])('%s says the same from the look of Clients', async words => {
+  ])('%s says the same from the snapshot of Clients', async words => {
     const { ask, lead, wait } = makeMonitor(directors)
     await lead()
     wait(60)
@@ -108,7 +108,7 @@ describe.each(clusters.slice(0, bySweep(1, clusters.length)))('%s', (_, director
     const own = await ask(words)
     expect(own.logins).toBeGreaterThan(0)
     expect(shared).toEqual({ exitCode: own.exitCode, logins: 0 })
-    const note = /note: [Tt]his result is 60 s old, because the services of a cluster share one look\n$/
+    const note = /note: [Tt]his result is 60 s old, because the services of a cluster share one snapshot\n$/
     expect(stdout.replace(note, '')).toBe(own.stdout)
     expect(note.test(stdout)).toBe(own.exitCode !== 0)
   })
@@ -127,7 +127,7 @@ test('a check of one host gets the output of its agent', async () => {
   expect(await ask(director)).toEqual({ exitCode: 0, stdout: sent[0]?.[2], logins: 0 })
   expect(await ask('cluster --relay --on 192.0.2.2 --call check_ipvs_drift --shared 70')).toEqual({
     exitCode: 1,
-    stdout: `${sent[1]?.[2]}note: this result is 9 s old, because the services of a cluster share one look\n`,
+    stdout: `${sent[1]?.[2]}note: this result is 9 s old, because the services of a cluster share one snapshot\n`,
     logins: 0,
   })
   expect((await ask('cluster --relay --on 192.0.2.2 --shared 70')).stdout).toMatch(/OK - .* version 0\.11\.0/)
@@ -140,9 +140,9 @@ const rewrite = ({ host: { files } }: Monitor, change: (text: string) => string)
 
 describe.each([follow, director])('%s asks for itself', words => {
   test.each<[string, (monitor: Monitor) => unknown]>([
-    ['if the look is too old', ({ wait }) => wait(71)],
+    ['if the snapshot is too old', ({ wait }) => wait(71)],
     ['if the clock was set back since', ({ wait }) => wait(3_600, 10)],
-    ['if the clock is before the look', ({ wait }) => wait(10, -3_600)],
+    ['if the clock is before the snapshot', ({ wait }) => wait(10, -3_600)],
     ['after a pause of the virtual machine', ({ wait }) => wait(10, 3_600)],
     ['after a reboot', ({ host }) => Object.assign(host, { boot: 'b' })],
     ['if the file is cut', monitor => rewrite(monitor, text => text.slice(0, -20))],
@@ -155,14 +155,14 @@ describe.each([follow, director])('%s asks for itself', words => {
       monitor => rewrite(monitor, text => text.replace(/^\["[^"]*/, '["0.1.0')),
     ],
     [
-      'if the look itself took too long',
+      'if the snapshot itself took too long',
       ({ lead, wait, host }) => {
         const { ping } = probesOf(host.directors)
         return lead({ ping: (...asked) => [wait(71), ping(...asked)][1] as ReturnType<typeof ping> })
       },
     ],
     [
-      'if the next look cannot be stored',
+      'if the next snapshot cannot be stored',
       async ({ lead, wait, host }) => {
         wait(60)
         await lead({
@@ -219,7 +219,7 @@ test('a service with other options, and a narrow look, do not stand in', async (
   expect((await ask(`${follow} --max-hosts 1`)).logins).toBeGreaterThan(0)
 })
 
-test('Redundancy confirms a change during its alarm with a new look', async () => {
+test('Redundancy confirms a change during its alarm with a new snapshot', async () => {
   const { ask, lead, host } = makeMonitor(broken)
   let memory = ''
   const askAgain = async (type = 'HARD') => {
@@ -236,7 +236,7 @@ test('Redundancy confirms a change during its alarm with a new look', async () =
   expect([await askAgain(), await askAgain(), await askAgain()]).toEqual([false, true, false])
 })
 
-test('a service that comes from another node takes one look of its own, and then reads the shared one', async () => {
+test('a service that comes from another node takes one snapshot of its own, and then reads the shared one', async () => {
   const [first, second] = [makeMonitor(), makeMonitor()]
   const redundancy = (output: string): string =>
     `${follow} --about redundancy --previous HARD,0,OK,OK,OK, --handover ${findHandover(output).replaceAll(' ', '~')}`

@@ -258,7 +258,7 @@ describe('no reason is given', () => {
     ['while the standby takes over', [web(script('weight -60')), lowered]],
     ['while the instance enters the FAULT state', [web(script()), { log: fails }]],
     [
-      'if only the holder has nopreempt',
+      'if only the owner has nopreempt',
       [at => web(script('weight -60'), `${track}\n${at === 150 ? 'nopreempt' : ''}`)(at), lowered],
     ],
     [
@@ -271,7 +271,7 @@ describe('no reason is given', () => {
     ['without a log, if the weight is enough', [web(script('weight -60')), { log: 'unreadable' }]],
     ['if keepalived has not loaded its file', [web('', ''), { isEdited: true }]],
     ['if two directors have the VIP', [web('', ''), {}, { roles: { WEB: 'MASTER' } }]],
-    ['if nothing points to the holder', [web('', ''), {}], [refused]],
+    ['if nothing points to the owner', [web('', ''), {}], [refused]],
   ])('%s', ([, each, reports]) => {
     const causes = explainAll(pairOf(each, reports))
     expect(causes).not.toEqual([])

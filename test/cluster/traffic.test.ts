@@ -97,7 +97,7 @@ describe('one server that fails', () => {
     )
   })
 
-  test('is the same fault if our own request has met it', () => {
+  test('is the same fault if the test request has met it', () => {
     expect(show(withOwnFailure(snapshot, 'some fail', 'status'))).toBe(show(snapshot))
   })
 
@@ -118,7 +118,7 @@ describe('one server that fails', () => {
 
   test('is not a fault of traffic once the balancer has removed it', () => {
     expect(show(lookWith([pool('shop', [well, { ...broken, ...dead() }])]))).toMatch(
-      /WARNING: our own requests work/,
+      /WARNING: test requests succeed/,
     )
   })
 })
@@ -141,7 +141,7 @@ describe('a pool that fails', () => {
     expect(show(lookWith(pools))).toMatchInlineSnapshot(`
       "shop is WARNING: 10 % of the requests for shop.example.com have failed in the last minute. shop1 and shop2 time out, so HAProxy answers 504
         20 of 200 requests have failed
-      look next: On shop1 and shop2, check the load, and what the application waits for
+      next step: On shop1 and shop2, check the load, and what the application waits for
       or: if this time is normal, raise timeout server of HAProxy
       more: lvs-checks explain requests-failing"
     `)
@@ -196,7 +196,7 @@ describe('a mail', () => {
     expect(askAfter([well, broken], 'HARD,1,CRITICAL')).toMatchObject({
       state: 'CRITICAL',
       line: expect.stringMatching(/^49 % .*, so the alarm stays$/),
-      rest: [expect.stringContaining('hint: Look next on the monitoring host: lvs-checks status --site ')],
+      rest: [expect.stringContaining('hint: Next step on the monitoring host: lvs-checks status --site ')],
     })
     expect(askAfter([well, well], 'HARD,1,CRITICAL').state).toBe('OK')
     expect(askAfter([well, broken], 'SOFT,0,CRITICAL').state).toBe('OK')
@@ -214,7 +214,7 @@ describe('a mail', () => {
     expect(askService(snapshot, 'redundancy').state).toBe('OK')
   })
 
-  test('does not end because our own request has failed in one look', () => {
+  test('does not end because the test request has failed in one snapshot', () => {
     const failing = () => seen(100, 50, {}, 3)
     const outages = [{ service: 'TCP 192.0.2.10:80', seconds: 61 }]
     expect(askService(lookWith([pool('shop', [failing(), failing()])], { outages }), 'clients').state).toBe(
@@ -222,7 +222,7 @@ describe('a mail', () => {
     )
   })
 
-  test('about our own request does not wait', () => {
+  test('about the test request does not wait', () => {
     const snapshot = withOwnFailure(lookWith([pool('shop', [well, broken])]), 'some fail', 'status')
     expect(askService(snapshot, 'clients').state).not.toBe('OK')
   })
@@ -230,8 +230,8 @@ describe('a mail', () => {
 
 test.each<[Pool, string]>([
   [pool('shop', [seen(1_170, 2), seen(1_170, 0)]), '2,340 requests in the last minute, 2 failed'],
-  [pool('shop', [seen(0, 0), seen(0, 0)]), 'Only our own requests were seen'],
-  [pool('shop', [{}, {}]), 'Only our own requests were seen'],
+  [pool('shop', [seen(0, 0), seen(0, 0)]), 'Only test requests were seen'],
+  [pool('shop', [{}, {}]), 'Only test requests were seen'],
 ])('good news says what it rests on (%#)', (own, line) => {
   expect(
     show(lookWith([own]))
@@ -252,10 +252,10 @@ describe('clients that have stopped coming are not called served', () => {
     ['to one website', lookWith([pool('shop', [well]), stopped]), 'For blog.example.com, only'],
     ['after a failover', lookWith([stopped], {}, 'd2'), 'Only'],
   ])('%s', (_, snapshot, only) => {
-    expect(show(snapshot)).toContain(`  ${only} our own requests were seen in the last 20 s, although`)
+    expect(show(snapshot)).toContain(`  ${only} test requests were seen in the last 20 s, although`)
     expect(ask(snapshot, '--about', 'clients')).toMatchObject({
       state: 'OK',
-      line: expect.stringMatching(/^Our own requests work/),
+      line: expect.stringMatching(/^Test requests succeed/),
     })
   })
 })
@@ -311,7 +311,7 @@ test.each<[string, Partial<Traffic>]>([
 ])('clients are not called served if %s', (_, more) => {
   const traffic = well.traffic.map(each => ({ ...each, ...more }))
   expect(ask(lookWith([pool('shop', [{ traffic }])]), '--about', 'clients').line).toMatch(
-    /^Our own requests work/,
+    /^Test requests succeed/,
   )
 })
 
@@ -333,13 +333,13 @@ describe('good news', () => {
     ['old requests', [seen(195, 0, { age: 120 })], false],
     ['scanners', [change({ rejected: { code: 404, share: 0.99 } })], false],
     [
-      'our own requests of ten minutes',
+      'test requests of ten minutes',
       [change({ source: 'counters', stretches: [{ age: 0, seconds: 600, requests: 100, failed: 0 }] })],
       false,
     ],
   ])('with %s', (_, servers, isServed) => {
     expect(tell(lookWith([pool('shop', servers)]))).toMatch(
-      isServed ? /^Clients are served by d1/ : /^Our own requests work via d1/,
+      isServed ? /^Clients are served by d1/ : /^Test requests succeed via d1/,
     )
   })
 
@@ -350,7 +350,7 @@ describe('good news', () => {
     ]
     const tellAfter = (seconds: number): string =>
       tell(withProgram(lookWith([pool('shop', [change({ stretches })])]), 'd1', { load: { id: 1, seconds } }))
-    expect(tellAfter(3)).toMatch(/^Our own/)
+    expect(tellAfter(3)).toMatch(/^Test requests/)
     expect(tellAfter(30)).toMatch(/^Clients are served/)
   })
 
@@ -358,7 +358,7 @@ describe('good news', () => {
     const sources = [{ name: 'the log', isReadable: false, reason: 'it is gone', hidesRequests: true }]
     const tellFor = (host: string): string =>
       tell(withProgram(lookWith([pool('shop', [well])]), host, { sources }))
-    expect(tellFor('d1')).toMatch(/^Our own.*not checked: the log on d1/)
+    expect(tellFor('d1')).toMatch(/^Test requests.*not checked: the log on d1/)
     expect(tellFor('d2')).toMatch(/^Clients are served[^(]*$/)
   })
 })

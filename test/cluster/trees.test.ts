@@ -86,7 +86,7 @@ describe('a website without a usable server', () => {
   test.each<[string, Partial<Pool>, object, string]>([
     ['it has never had a server or a client', never, {}, 'OK,WARNING'],
     ['its first client has come', { ...never, hadClient: true }, {}, 'CRITICAL,OK'],
-    ['an earlier look has seen it in use', never, { usedPools: ['shop'] }, 'CRITICAL,OK'],
+    ['an earlier snapshot has seen it in use', never, { usedPools: ['shop'] }, 'CRITICAL,OK'],
     ['the counters are unknown', uncounted, {}, 'WARNING,OK'],
     ['the site file calls it unused', never, { unusedPools: ['shop'] }, 'OK,OK'],
     ['the site file is wrong about that', {}, { unusedPools: ['shop'] }, 'OK,WARNING'],
@@ -196,9 +196,9 @@ describe('the death of', () => {
   })
 })
 
-test('a director without its only interface loses its back end too', async () => {
+test('a director without its only interface loses its backend too', async () => {
   const look = lookWith(tree(pool('shop', [at('192.0.2.3:81'), up], { noticeSeconds: 12 })))
-  expect(await run(runWhatIf, look)).toMatch(/^eth0 goes down on d2 +safe +1 back end +12 s for some$/m)
+  expect(await run(runWhatIf, look)).toMatch(/^eth0 goes down on d2 +safe +1 backend +12 s for some$/m)
 })
 
 test.each([
@@ -222,7 +222,7 @@ test('the hint names the host if several servers on it are down', async () => {
   )
 })
 
-describe('a back end with several ports', () => {
+describe('a backend with several ports', () => {
   const withPorts = (state: Partial<Server>, more: Partial<Pool> = {}): Tree =>
     tree(
       pool('shop', [at('198.51.100.9:81', { name: 'web1', ...state }), up], more),
@@ -343,7 +343,7 @@ test('a server whose use is unknown is not up, and has no such metric', async ()
   )
 })
 
-test('what-if names a port without a back end, although its connections succeed', async () => {
+test('what-if names a port without a backend, although its connections succeed', async () => {
   const pools = [pool('db', [dead(), dead()])]
   const look = lookWith({ pools, websites: [{ names: [], services, routes: [{ pool: 'db' }] }] })
   expect(await run(runWhatIf, look, '--stop', 'd2')).toContain(

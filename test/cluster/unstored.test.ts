@@ -27,13 +27,13 @@ function check(line: string, problem: Failure = refused, directors = pair(balanc
   return runCheck(words, new AbortController().signal, { probes, colour: false })
 }
 
-test.each(['', ' --about redundancy'])('the service%s warns if it cannot store its look', async about => {
+test.each(['', ' --about redundancy'])('the service%s warns if it cannot store its snapshot', async about => {
   const { exitCode, stdout } = await check(`check_lvs_cluster --shared 70${about}`)
   expect(exitCode).toBe(1)
   expect(stdout).toMatch(/cannot write to \/store: permission denied.*install -d \/store/s)
 })
 
-test('this fault does not hide a weakness', async () => {
+test('this fault does not hide a failover risk', async () => {
   const { stdout } = await check(
     'check_lvs_cluster --shared 70 --about redundancy',
     refused,

@@ -101,7 +101,7 @@ async function setUpWithoutArping(cluster: StockCluster): Promise<string[]> {
     /^lvs2:$.*^Note: arping is not installed\. Without this, /ms,
   )
   expect(await monitor.shell('runuser -u nagios -- lvs-checks status')).toMatch(
-    /^shop is OK.*not checked: other holders of the VIPs for lvs2/s,
+    /^shop is OK.*not checked: other owners of the VIPs for lvs2/s,
   )
   await directors[1]?.shell(`rm ${failingInstaller}`)
   return beforeSetup
@@ -296,7 +296,7 @@ async function rebootWithNagios(cluster: StockCluster): Promise<void> {
 }
 
 need(...bootNeeds, 'debian13')(
-  'the setup by hand, and then docs/guide.md, on stock hosts with an include folder',
+  'the setup by hand, and then docs/guide.md, on stock hosts with an include directory',
   () => {
     describe.each(systems)('%s', { timeout: 10_000 * stepSeconds }, system => {
       test('with Icinga 2 and ssh', async () => {

@@ -20,7 +20,7 @@ need(...bootNeeds, 'debian13')('docs/guide.md, on stock hosts with Debian 13', (
     const { monitor } = cluster
     await installAsAdmin(cluster, icinga)
     const screen: string = await typeStep(monitor, 3, 'setup')
-    expect(screen).toMatch(/^shop is OK: lvs1 holds 1 VIP, and 1 service runs on 2 back ends$/m)
+    expect(screen).toMatch(/^shop is OK: lvs1 holds 1 VIP, and 1 service runs on 2 backends$/m)
     expect(screen).toContain('Icinga 2 has got a result from lvs1 and lvs2.')
     expect(screen).not.toContain('not checked')
     const before: string[] = await describeHosts(cluster, true)

@@ -30,7 +30,7 @@ function findBlock(text: string, title: number | string, word: string): string {
 }
 
 /** The guide for a pair with HAProxy, which has back ends instead of real servers. */
-const pairPage: string = page.replace(' --real-servers --', ' --').replaceAll('2 real servers', '2 back ends')
+const pairPage: string = page.replace(' --real-servers --', ' --').replaceAll('2 real servers', '2 backends')
 
 /** A block of the guide, as it is printed. */
 export const printedStep = (title: number | string, word: string): string => findBlock(page, title, word)

@@ -45,7 +45,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
     limits.followedServices,
   ],
   ['files of a proxy', limits.proxyConfig, limits.proxyFiles],
-  ['back ends', limits.backEnds, limits.askedBackEnds, limits.statistics],
+  ['backends', limits.backEnds, limits.askedBackEnds, limits.statistics],
   ['the log of HAProxy', limits.requestLog, limits.proxyLog, 'checks/balancers/haproxy/log bytesOfEntry'],
   ['websites', limits.websites, limits.choices],
   ['trackers', 'checks/keepalived-config/pair/gather/trials maxWork'],
@@ -98,7 +98,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
     'checks/parsers/keepalived/configuration max',
   ],
   [
-    'saved looks',
+    'saved snapshots',
     'cluster/wire/saved-snapshot savedSnapshotLimit',
     'cluster/wire/saved-snapshot max',
     'cluster/wire/saved-snapshot maxPairs',

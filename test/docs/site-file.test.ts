@@ -16,13 +16,13 @@ test('the examples in docs/site-file.md and docs/install.md are valid for the cl
 
 test.each<[string, BySystem]>([
   ['installer', ({ installer }) => installer],
-  ['plugin folder', ({ plugins }) => plugins],
+  ['plugin directory', ({ plugins }) => plugins],
   ['package and unit of NRPE', ({ nrpe }) => nrpe.unit],
-  ['folder of NRPE', ({ nrpe }) => nrpe.folder],
+  ['directory of NRPE', ({ nrpe }) => nrpe.folder],
   ['user of NRPE', ({ nrpe }) => nrpe.user],
   ['package of check_nrpe', ({ packages }) => packages.check_nrpe],
   ['package and unit of Nagios', ({ nagios }) => nagios.unit],
-  ['folder for objects of Nagios', ({ nagios }) => nagios.folder],
+  ['directory for objects of Nagios', ({ nagios }) => nagios.folder],
 ])('the table of systems has the %s of the program', (title, pick) => {
   expect(page).toContain(`| ${title} | \`${pick(systems.debian)}\` | \`${pick(systems.redhat)}\` |`)
 })

@@ -45,7 +45,7 @@ export async function makeStockCluster(system: System, isStock: boolean = true):
   const untilServed = async () => {
     const succeeds = (host: BootedHost, lines: string) => () => host.shell(lines).catch(() => undefined)
     for (const host of directors) {
-      await until(`${host.name} to use both back ends`, succeeds(host, asksBothBackEnds), 120)
+      await until(`${host.name} to use both backends`, succeeds(host, asksBothBackEnds), 120)
       const holdsVip = `test $(ip -o address show to 192.0.2.10 | wc -l) = ${host.name === 'lvs1' ? 1 : 0}`
       await until(`${host.name} to have its role`, succeeds(host, holdsVip), 120)
     }

@@ -25,7 +25,7 @@ import { openShell } from './shell.ts'
 const usage: string = `npm run lab -- [OPTION]... NAME...
 
 Plays the scenarios of test/scenarios/ on real hosts, and compares the answers with what each expects.
-NAME is a scenario, a file or a folder: keepalived-killed, dr-handbook/vip-off, pairs/websites, lvs.
+NAME is a scenario, a file or a directory: keepalived-killed, dr-handbook/vip-off, pairs/websites, lvs.
 
   --list               lists the scenarios, and plays nothing
   --replay             judges the recordings with today's code, and plays nothing

@@ -78,7 +78,7 @@ export const differences: readonly Difference[] = [
     by: 'keepalived',
     pattern: /: Disabling track script \S+ due to insecure$/,
     reason:
-      'keepalived disables a script in a folder that is a symbolic link. Only the director knows its folders.',
+      'keepalived disables a script in a directory that is a symbolic link. Only the director knows its directories.',
     since: '2.3.0',
   },
   {

@@ -57,7 +57,7 @@ async function upgradeWithObjects(pair: WatchedPair, alarm?: string): Promise<vo
 async function openDoors(pair: WatchedPair, alarm?: string): Promise<void> {
   await pair.monitor.shell(`lvs-checks ssh-setup --site ${site} --run`)
   for (const host of pair.directors) await host.shell('systemctl is-active lvs-checks-door@lvs-checks')
-  await expectQuiet(pair, 'the doors', alarm)
+  await expectQuiet(pair, 'the privileged helpers', alarm)
 }
 
 async function readHistory(

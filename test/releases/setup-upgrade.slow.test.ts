@@ -105,7 +105,7 @@ need(...bootNeeds, 'debian13')(`hosts that ${release} has set up`, () => {
     await expectUndone(pair, before)
   })
 
-  test.concurrent('keep an alarm of the door open, and can be undone without a second setup', {
+  test.concurrent('keep an alarm of the privileged helper open, and can be undone without a second setup', {
     timeout,
   }, async () => {
     await using pair = new WatchedPair(systems.Nagios)

@@ -49,14 +49,14 @@ describe.each(['nagios', 'icinga2'] as const)('%s: the option ssh of check_lvs_c
     expect(agentOf((await folder.generate(`${sshOption}\ntransport: ssh`)).text)).toBe('Agent')
   })
 
-  test('means ssh for all in a new folder, with a note, and keeps that', async () => {
+  test('means ssh for all in a new directory, with a note, and keeps that', async () => {
     using folder = prepare(format)
     const { text, notes } = await folder.generate(sshOption)
     expect([agentOf(text), notes]).toEqual(['Agent', expect.stringContaining('moves all services to ssh')])
     expect(agentOf((await folder.generate(`${sshOption}\ntransport: nrpe`)).text)).toBe('Agent')
   })
 
-  test('keeps NRPE in a new folder with transport: nrpe', async () => {
+  test('keeps NRPE in a new directory with transport: nrpe', async () => {
     using folder = prepare(format)
     expect(agentOf((await folder.generate(`${sshOption}\ntransport: nrpe`)).text)).toBe('NRPE')
   })
@@ -71,7 +71,7 @@ test.each([
   ['0.2.0', 'nrpe'],
   ['0.10.0', 'nrpe'],
   ['site-1', 'ssh'],
-])('the file for sudo in the folder %s is for %s', (release, expected) => {
+])('the file for sudo in the directory %s is for %s', (release, expected) => {
   const folder = join(fixtures, release, release === 'site-1' ? '' : 'sudoers')
   const earlier = readEarlier({ folder, cluster: 'mail', format: 'sudoers' })
   expect(chooseTransport('sudoers', siteOf(sshOption), false, earlier).transport).toBe(expected)

@@ -66,7 +66,7 @@ describe.each([
   ],
 ] as const)('%s: a command with the name of the package', (format, file, name, use, definition) => {
   test.each([
-    ['is missing in a new folder, where the package may define it', undefined, '', false],
+    ['is missing in a new directory, where the package may define it', undefined, '', false],
     ['is missing after 0.2.0', '0.2.0', '', false],
     ['stays after 0.1.0', '0.1.0', '', true],
     ['is defined if an object of the user calls it', undefined, use, true],

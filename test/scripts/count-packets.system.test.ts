@@ -15,7 +15,7 @@ need(
   'setpriv',
   'tcpdump',
 )('scripts/gate/count-packets', () => {
-  test('passes if the command only uses the loopback, and keeps its folder', async () => {
+  test('passes if the command only uses the loopback, and keeps its directory', async () => {
     expect(await count('bash', '-ec', 'echo >/dev/udp/127.0.0.1/9; echo >/dev/udp/::1/9; pwd')).toMatchObject(
       {
         exitCode: 0,

@@ -43,7 +43,7 @@ test.each(Object.values(objects))('%s has the services that the README lists for
     )
 })
 
-test('the folders that users include define no host and no service', () => {
+test('the directories that users include define no host and no service', () => {
   const included = [...files].filter(([path]) => /^nagios-cfg\/(?:nagios|icinga2|nrpe)\//.test(path))
   expect(included).toHaveLength(4)
   for (const [, text] of included)

@@ -42,9 +42,9 @@ afterAll(() => folder[Symbol.dispose]())
 
 // If one of these fails, its code has gained an import(). Add it to quickScripts, unless it writes a file or asks a host.
 test.each([
-  ['quick-result', `--alarm 2 --about clients ${previous}`, /^LVS CLUSTER OK - No news/],
+  ['quick-result', `--alarm 2 --about clients ${previous}`, /^LVS CLUSTER OK - No further alarm/],
   ['quick-result', `${relay} --shared 600,HARD,OK`, /^LVS DIRECTOR OK - fine/],
-  ['quick-look', `${cluster} --shared 600,HARD,OK`, /share one look/],
+  ['quick-look', `${cluster} --shared 600,HARD,OK`, /share one snapshot/],
   [
     'quick-look',
     `${cluster} --about redundancy --shared 600,HARD,OK ${previous}`,

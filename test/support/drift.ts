@@ -84,7 +84,7 @@ export function makeHost(host: Host): AskedHost {
       Promise.resolve(
         path === '/proc'
           ? success([...new Set(pids)])
-          : failure('missing', `cannot read the folder '${path}': no such file`),
+          : failure('missing', `cannot read the directory '${path}': no such file`),
       ),
     command: (program, argv) => {
       const words = [program, ...argv].join(' ')

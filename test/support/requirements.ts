@@ -154,7 +154,7 @@ export const requirements = {
   // NRPE always runs as the user nagios.
   reachable: {
     met: isReachable,
-    remedy: 'let every user enter the parent folders (chmod o+x), or clone the project elsewhere',
+    remedy: 'let every user enter the parent directories (chmod o+x), or clone the project elsewhere',
   },
 } as const satisfies Record<string, Requirement>
 

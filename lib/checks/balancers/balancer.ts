@@ -33,7 +33,7 @@ export interface Balancer {
   /** As agents send it, and as people read it. */
   readonly name: string
   /** What its manual calls a server. */
-  readonly noun: 'real server' | 'back end'
+  readonly noun: 'real server' | 'backend'
   /**
    * The change that gives a health check to these servers, or else to "it". Absent if the balancer has none.
    * @param services as formatService() writes them

@@ -14,7 +14,7 @@ export function findBalancer(name: string): Balancer {
   return (
     balancers.find(each => each.name === name) ?? {
       name,
-      noun: 'back end',
+      noun: 'backend',
       switchServers: ({ to, directors, subject }) =>
         to === 'maintenance'
           ? undefined

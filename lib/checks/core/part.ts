@@ -31,7 +31,7 @@ export type Part =
   | 'gateway' // the same, for NAT only
   // Of a VIP
   | 'holder' // a director has it, and answers ARP for it
-  | 'sole holder' // no second director has it
+  | 'sole owner' // no second director has it
   | 'address' // no other host uses it
   | 'roles' // it is on the expected director, and stays there
   | 'VIP' // clients reach it

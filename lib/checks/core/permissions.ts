@@ -188,7 +188,7 @@ export const sources = {
     everybody: true,
   },
   'proxy state': {
-    what: 'the statistics of HAProxy, and its log; the error and access logs of nginx; the journal of any other program; a connection to each other back end',
+    what: 'the statistics of HAProxy, and its log; the error and access logs of nginx; the journal of any other program; a connection to each other backend',
     everybody: false,
     why: 'the health checks, queues, errors and traffic of a proxy, also on a real server',
     who: 'The statistics: only root, unless HAProxy has a stats page without a login. The logs: as for the journal.',
@@ -199,7 +199,7 @@ export const sources = {
     what: '/proc/modules, ip -j route show table all type local; only if a real server seems to lack a VIP, a port or its ARP settings',
     everybody: true,
   },
-  'packet filter': {
+  firewall: {
     what: 'nft -j list of the chains, a table or the ruleset; iptables-save and ip6tables-save of each variant where the kernel has their tables; arptables -L -n if the settings do not keep ARP quiet; tc filter show; ip xfrm policy if IPsec has dropped packets',
     everybody: false,
     why: 'whether the rules of this host let packets of the services pass',

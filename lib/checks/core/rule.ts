@@ -44,7 +44,7 @@ export type Trait =
   | 'certificate'
   | 'script cannot run'
   | 'script misleads' // keepalived runs it, but its result may say nothing about what it should test
-  | 'of back end' // each director reports it about the same servers behind its proxy
+  | 'of backend' // each director reports it about the same servers behind its proxy
   | 'of database' // the server reports it about itself, whichever way a request has taken
   | 'of traffic' // real clients show it, so it only notifies once it has lasted
   | 'of own host' // check_lvs_cluster has found it on a host itself, and not from outside

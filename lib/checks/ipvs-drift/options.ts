@@ -56,7 +56,7 @@ function serverCount(example: string): Kind<Range> {
   const isNumber = (text: string): boolean => parseDecimal(text) !== undefined
   return {
     ...range('', example),
-    expected: 'a lower limit or a pair of limits',
+    expected: 'a lower threshold or a pair of thresholds',
     parse: text => (isNumber(text) ? undefined : parseRange(text)),
     advise: text =>
       isNumber(text)
@@ -72,7 +72,7 @@ function serverCount(example: string): Kind<Range> {
 function serverShare(example: string): Kind<Range> {
   return {
     ...percentRange(example),
-    expected: 'a lower limit in percent',
+    expected: 'a lower threshold in percent',
     parse: text => {
       const share: Range | undefined = parseRange(text)
       if (share === undefined || alerts(share, 0.1)) return share
@@ -148,7 +148,7 @@ export const driftOptions = {
     since: '0.13.0',
   }),
   'connections-warning': single(range('', '5000'), {
-    help: 'WARNING if the open connections or UDP flows of a virtual server are outside this range. A standby has no lower limit.',
+    help: 'WARNING if the open connections or UDP flows of a virtual server are outside this range. A standby has no lower threshold.',
     section: 'Thresholds',
     since: '0.13.0',
   }),
@@ -158,7 +158,7 @@ export const driftOptions = {
     since: '0.13.0',
   }),
   'server-connections-warning': single(range('', '1000'), {
-    help: 'WARNING if those of a real server are outside this range. With weight 0, it has no lower limit.',
+    help: 'WARNING if those of a real server are outside this range. With weight 0, it has no lower threshold.',
     section: 'Thresholds',
     since: '0.13.0',
   }),

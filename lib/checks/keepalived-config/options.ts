@@ -13,7 +13,7 @@ const peerFile: Kind<string> = { ...file, example: '/var/backups/lvs2/keepalived
 const backupPath: Kind<string> = {
   ...file,
   placeholder: 'FILE|DIR',
-  expected: 'a file name or a folder',
+  expected: 'a file name or a directory',
   example: '/var/backups/keepalived.conf',
 }
 
@@ -82,7 +82,7 @@ export const configOptions = {
     since: '0.9.0',
   }),
   backup: single(backupPath, {
-    help: 'A backup that must be identical to the file, or a folder with backups of the file and its includes.',
+    help: 'A backup that must be identical to the file, or a directory with backups of the file and its includes.',
     section: 'Backup',
     main: true,
   }),

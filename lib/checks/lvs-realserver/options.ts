@@ -106,7 +106,7 @@ const localOptions = {
     since: '0.7.0',
   }),
   'unused-pool': many(text('POOL', 'old-shop'), {
-    help: 'With --local-service: no client uses this pool of HAProxy or nginx, so it needs no back end. Repeatable.',
+    help: 'With --local-service: no client uses this pool of HAProxy or nginx, so it needs no backend. Repeatable.',
     section: here,
     since: '0.12.0',
   }),
@@ -122,7 +122,7 @@ const localOptions = {
   backup: single(
     { ...configOptions.backup.kind, example: '/var/backups/lvs_real' },
     {
-      help: 'A backup that must be identical to the script, or a folder with such a backup.',
+      help: 'A backup that must be identical to the script, or a directory with such a backup.',
       section: script,
       since: '0.9.0',
     },

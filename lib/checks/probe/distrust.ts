@@ -10,7 +10,7 @@ import type { Probes } from './probes.ts'
 export type Distrust = Failure & { readonly fault?: Failure }
 
 export function refuseSight(reason: string, hint?: Hint): Failure {
-  return failure('denied', `the door stays closed, because ${reason}`, hint)
+  return failure('denied', `the privileged helper is not used, because ${reason}`, hint)
 }
 
 export function explainChangeable(path: string): Failure {

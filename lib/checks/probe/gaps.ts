@@ -20,5 +20,5 @@ export function noteGap(topic: Topic, problem: Failure, probes: Noting): Failure
 
 /** The same for something that the check must watch for a few seconds. */
 export function noteHaste(topic: Topic, probes: Noting): void {
-  noteGap(topic, failure('timeout', 'no time was left for a second look', [fix('Use a larger -t')]), probes)
+  noteGap(topic, failure('timeout', 'no time was left to check again', [fix('Use a larger -t')]), probes)
 }

@@ -94,5 +94,5 @@ function selectWitnesses(
 /** The words for a rule of the packet filter, in both checks that read it. */
 export function contradictFilter({ values }: Finding): Contradiction {
   const rule: string = values?.filterRule === undefined ? '' : ` (${values.filterRule})`
-  return { of: 'services', although: `the packet filter seems to stop them${rule}` }
+  return { of: 'services', although: `the firewall seems to stop them${rule}` }
 }

@@ -7,7 +7,7 @@ export interface Dependency {
   /** By default on the same host. `holder`: the director that has the VIP. `anywhere`: the part belongs to no single host. */
   readonly at?: 'holder' | 'each director' | 'each real server' | 'anywhere'
   /** `NAT`, `TUN`: only for real servers with this forwarding method. `local`: the holder is known, and serves the VIP itself. */
-  readonly if?: 'no director is MASTER' | 'behind NAT' | 'NAT' | 'TUN' | 'local' | 'holder is unseen'
+  readonly if?: 'no director is MASTER' | 'behind NAT' | 'NAT' | 'TUN' | 'local' | 'owner is unseen'
   /** A problem there may be the cause, but it need not be. */
   readonly isUncertain?: true
 }
@@ -31,7 +31,7 @@ const ownProgram: readonly Dependency[] = [
 ]
 
 /** All directors use the same servers, so a standby is the witness for a holder whose agent is silent. */
-const poolOfWitness: Dependency = { on: 'pool', at: 'each director', if: 'holder is unseen' }
+const poolOfWitness: Dependency = { on: 'pool', at: 'each director', if: 'owner is unseen' }
 
 /**
  * What each part depends on. A part that a check observes directly is not listed as a dependency: its symptom passes the
@@ -60,8 +60,8 @@ export const dependencies: Readonly<Partial<Record<Part, readonly Dependency[]>>
     { on: 'instance', at: 'each director', if: 'no director is MASTER' },
     { on: 'other', at: 'each director', if: 'no director is MASTER', isUncertain: true },
   ],
-  'sole holder': at('anywhere', 'adverts'),
-  roles: [...at('each director', 'instance'), ...at('anywhere', 'sole holder')],
+  'sole owner': at('anywhere', 'adverts'),
+  roles: [...at('each director', 'instance'), ...at('anywhere', 'sole owner')],
 
   answers: [
     ...here('arrival', 'forwarding', 'choice', 'way'),

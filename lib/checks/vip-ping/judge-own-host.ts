@@ -39,7 +39,7 @@ export function reportAskedItself(
  */
 export function judgeAskedVip(verdict: Finding, own: OwnAddress | undefined, command: string): Finding {
   if (own === undefined || verdict.state !== 'OK') return verdict
-  const itself: Finding = reportAskedItself([own], 'the check has only asked itself', {
+  const itself: Finding = reportAskedItself([own], 'the check has only tested this host', {
     about: { vips: [own.address] },
     actions: [inspect('If it is a VIP, check this host with', command)],
     metrics: metricsOf(verdict).map(each => (own.quiet ? { ...each, value: undefined } : each)),
@@ -60,7 +60,7 @@ export function blameOwnHost(hop: FirstHop | undefined): OwnFault | undefined {
   const ip = ipFor(address)
   if (lack !== undefined) {
     const what = lack === 'no route' ? 'no route' : `a route of type ${lack}`
-    const text = `this monitoring host has ${what} to ${address}, so it cannot ask`
+    const text = `this monitoring host has ${what} to ${address}, so it cannot reach`
     return { text, hint: [elsewhere(inspect('Run on this host', `${ip} route show match ${address}`))] }
   }
   if (hop.answersDirectly === true && route?.gateway !== undefined) {
@@ -72,14 +72,12 @@ export function blameOwnHost(hop: FirstHop | undefined): OwnFault | undefined {
     const text = `this monitoring host drops its own packets for ${address}: they do not reach ${route?.device}`
     return {
       text,
-      hint: [
-        inspect('Look for outgoing packets in its packet filter', 'nft list ruleset; iptables -S OUTPUT'),
-      ],
+      hint: [inspect('Look for outgoing packets in its firewall', 'nft list ruleset; iptables -S OUTPUT')],
     }
   }
   if (neighbour === undefined) return undefined
   if (route?.gateway !== undefined && isUnanswered(hop.neighbour?.state)) {
-    const text = `this monitoring host gets no answer from its router ${neighbour.address} on ${neighbour.device}, so it cannot ask ${address}`
+    const text = `this monitoring host gets no answer from its router ${neighbour.address} on ${neighbour.device}, so it cannot reach ${address}`
     const command = `ip -s link show ${quoteWord(neighbour.device)}`
     return { text, hint: [elsewhere(inspect('Check the router, and the link of this host', command))] }
   }

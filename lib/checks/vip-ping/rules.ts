@@ -56,7 +56,7 @@ export const pingRules = {
   },
   'own-network': {
     ...cannotTell,
-    when: 'the VIP does not answer, because of this host: its route, its router, its neighbour entry or its packet filter',
+    when: 'the VIP does not answer, because of this host: its route, its router, its neighbour entry or its firewall',
     reads: ['connections', 'ping', 'ip route get', 'ip address', 'ip neighbour', 'arping', 'ndisc6'],
     shows: 'holder',
     breaks: [],
@@ -72,7 +72,7 @@ export const pingRules = {
 export const askedItselfAsHost = {
   ...pingRules['asked-itself'],
   cases: { 'if it is on a network interface, and so may be a second address of this host': 'advice' },
-  when: 'the address looks like a VIP of this host, so the check has only asked itself',
+  when: 'the address looks like a VIP of this host, so the check has only tested this host',
 } as const
 
 export const report = makeReporter(pingRules)

@@ -189,7 +189,7 @@ export const check: Check = defineCheck({
         },
         {
           argv: ['--dns', '-H', '192.0.2.10', '--config', 'keepalived.conf'],
-          about: 'The question of the DNS_CHECK, through the VIP and at each real server.',
+          about: 'The query of the DNS_CHECK, through the VIP and at each real server.',
         },
       ],
       validate: validateDns,

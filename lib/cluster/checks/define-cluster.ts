@@ -38,7 +38,10 @@ export const defineClusterCheck = (code: ClusterCode): Check =>
         positional: 'config',
         examples: [
           { argv: ['--site', 'shop.yaml'], about: 'On the monitoring host: the whole cluster.' },
-          { argv: ['--site', 'shop.yaml', '--about', 'clients'], about: 'Only alarm if clients are hurt.' },
+          {
+            argv: ['--site', 'shop.yaml', '--about', 'clients'],
+            about: 'Only alarm if clients are affected.',
+          },
           { argv: ['lvs1', 'lvs2', '--ssh'], about: 'Without a site file, and without NRPE.' },
         ],
         validate: validateCluster,

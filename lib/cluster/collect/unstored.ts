@@ -31,7 +31,7 @@ export async function watchStore(
   if (isService)
     return { ...snapshot, lapses: [...(snapshot.lapses ?? []), { kind: 'no store', reason, actions }] }
   return addNote(
-    [`the monitoring host cannot store what it knows: ${reason}`, formatHint(actions) ?? []]
+    [`the monitoring host cannot write to its state directory: ${reason}`, formatHint(actions) ?? []]
       .flat()
       .join('. '),
   )

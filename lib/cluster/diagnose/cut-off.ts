@@ -30,7 +30,7 @@ function listSilent({ rule, variant, place, host, check, servers = new Set(), va
     const isKnown: boolean = variant === 'up' || rule === 'host-silent' || values.answersArp === true
     return !isKnown && (place === 'director' || place === 'real server') ? [host] : []
   }
-  const isSilence: boolean = hasTrait(rule, 'of back end')
+  const isSilence: boolean = hasTrait(rule, 'of backend')
     ? values.witnesses === undefined && values.defect !== undefined && locateDefect(values.defect) === 'way'
     : check === 'check_ipvs_drift' &&
       values.reachedByOtherDirector === undefined &&

@@ -199,7 +199,7 @@ function repeatsFault(concern: Concern, problems: readonly Problem[]): boolean {
   if (isUdpByMistake(concern, problems)) return true
   // The pools of a proxy are played as they are, and they may share their servers.
   if (about.backEnds !== undefined)
-    return origins[concern.rule] === servers && problems.some(({ rule }) => hasTrait(rule, 'of back end'))
+    return origins[concern.rule] === servers && problems.some(({ rule }) => hasTrait(rule, 'of backend'))
   const causes: Problem[] = problems.filter(each => mayCause(each, concern))
   // A concern about several things is news unless a problem covers each of them.
   return (

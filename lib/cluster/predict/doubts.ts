@@ -102,7 +102,7 @@ export function listGeneralDoubts(cluster: Cluster): Concern[] {
   for (const { host, isAlone, strangers: [stranger] = [] } of directors.flatMap(each => each.origin ?? [])) {
     const because = isAlone
       ? `only ${host} is known, but it may have a standby`
-      : `the unicast peer ${stranger} of ${host} does not describe itself`
+      : `the unicast peer ${stranger} of ${host} does not report its configuration`
     const addOthers = fix('Name all directors', `lvs-checks what-if ${quoteWord(host)} OTHER`)
     if (isAlone || (stranger !== undefined && directors.length === 1))
       doubts.push(doubt(host, 'alone', because, [addOthers]))
@@ -112,14 +112,14 @@ export function listGeneralDoubts(cluster: Cluster): Concern[] {
 }
 
 export function describeSilence(host: string, silence: Director['silence']): string {
-  return `${host} does not describe its configuration: ${silence?.text ?? 'no answer'}`
+  return `${host} does not report its configuration: ${silence?.text ?? 'no answer'}`
 }
 
 /** The model assumes that one keepalived runs on a director, and that the VIPs follow its roles. */
 export function contradictsRoles({ rule, place, state, breaks = [] }: Problem): boolean {
   const isSerious: boolean = state === 'CRITICAL' || (state === 'WARNING' && breaks.includes('keepalived'))
   if (place !== 'director' || !isSerious) return false
-  return breaks.includes('sole holder') || rule === 'vip-partly-bound' || rule === 'vip-missing-on-master'
+  return breaks.includes('sole owner') || rule === 'vip-partly-bound' || rule === 'vip-missing-on-master'
 }
 
 function filtersAdverts({ rule, variant }: Problem): boolean {

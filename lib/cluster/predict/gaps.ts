@@ -40,7 +40,7 @@ function* findGaps(cluster: Cluster): Generator<Gap> {
         adviseReload(name, cluster),
       )
     const allow = grant ? runCommand(grant, 'Run there as root') : undefined
-    if (grant !== undefined) yield makeGap(`the packet filter of ${name}`, 'its agent cannot read it', allow)
+    if (grant !== undefined) yield makeGap(`the firewall of ${name}`, 'its agent cannot read it', allow)
     if (whyNoServices !== undefined) yield makeGap(`the services on ${name}`, whyNoServices)
     // listLostSources() has one line for the other directors.
     if (instances.length > 0) yield* listUnread(name, cluster)

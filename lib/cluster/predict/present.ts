@@ -90,7 +90,7 @@ function describeRest(lasts: readonly Problem[], unknown: readonly Problem[], cl
     values: { reason: first.rule, isPresent: true },
   }
   if (lasts.length === 0) {
-    const text = `it is unknown whether that ends the trouble of ${joinWords(names, 3) || 'clients'}`
+    const text = `it is unknown whether that ends the problem of ${joinWords(names, 3) || 'clients'}`
     return [{ ...unpredictable, text, ...common }]
   }
   const state = lasts.some(each => each.state === 'CRITICAL') ? 'CRITICAL' : 'WARNING'
@@ -104,7 +104,7 @@ function describeRest(lasts: readonly Problem[], unknown: readonly Problem[], cl
 function findCulprit(problem: Problem, cluster: Cluster): string | undefined {
   const { place, servers, clients } = problem
   // A proxy has done what it can about a dead server, so nothing gets better if that is gone.
-  if ((place === 'service' && clients === 'all fail') || hasTrait(problem.rule, 'of back end'))
+  if ((place === 'service' && clients === 'all fail') || hasTrait(problem.rule, 'of backend'))
     return undefined
   const reasons = place === 'service' && servers === undefined ? listRelated(problem, cluster) : [problem]
   const names = new Set(reasons.flatMap(each => [...(each.servers ?? [undefined])]))
@@ -138,7 +138,7 @@ function findFate(problem: Problem, next: ReadonlyMap<string, readonly string[]>
     if (isOfWebsite(problem) && rule === 'certificate-expires')
       return problem.values.witnesses?.split(' ').includes(holder) ? 'cured' : 'lasts'
     if (holders.length === 0) return isCertain ? 'cured' : 'unknown'
-    return holders.length > 1 && shows === 'sole holder'
+    return holders.length > 1 && shows === 'sole owner'
       ? 'cured'
       : judgeMove(problem, holders, holder, cluster)
   })

@@ -111,7 +111,7 @@ function join(down: Played, up: Played): Played {
 function doubtCure(concern: Concern, { question, vips }: Played): Concern {
   if (!concern.values?.isPresent || !vips.some(({ after }) => after.includes(question.host))) return concern
   const services = joinWords(concern.about.services?.map(key => nameServices([{ key }])) ?? [], 3)
-  const text = `it is unknown whether that ends the trouble of ${services || 'clients'}`
+  const text = `it is unknown whether that ends the problem of ${services || 'clients'}`
   return { ...concern, ...unpredictable, text }
 }
 

@@ -120,7 +120,7 @@ export function explainRefusal(program: string, refusal: Refusal = 'cannot start
         ? tell('is not executable', `Make ${program} executable`)
         : tell('needs a full path or is not executable', `Write the full path of ${program}`)
     case 'unsafe':
-      return tell('has unsafe permissions', `Let only root change ${program} and its folders`)
+      return tell('has unsafe permissions', `Let only root change ${program} and its directories`)
     case 'no user':
       return tell('has a user that does not exist', `Add the user of ${program}`)
     case 'cannot start':
@@ -140,7 +140,7 @@ const settings: Readonly<Partial<Record<Deafness, string>>> = {
 function describeDeafness({ director, sender, reason, own, theirs }: Obstacle & { kind: 'deaf' }): Explained {
   if (reason === 'packet filter')
     return [
-      `a packet filter keeps the adverts of ${sender} from ${director}`,
+      `a firewall keeps the adverts of ${sender} from ${director}`,
       inspect('Find its rule on the directors', 'lvs-checks status'),
     ]
   if (reason === 'unicast_peer')

@@ -113,7 +113,7 @@ export function checkLogAccess(director: string): Action {
 }
 
 export function describeUnknownHolder(names: string): string {
-  return `the next holder of ${names} is unknown`
+  return `the next owner of ${names} is unknown`
 }
 
 /** `1 open connection breaks` */

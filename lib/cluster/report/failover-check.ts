@@ -55,7 +55,7 @@ function describeOutlook({ failures, weaknesses }: Outlook, planned: readonly st
   const maintenance =
     planned.length === 0 ? '' : `, while ${withVerb(planned, 'is', 'are', 3)} in maintenance`
   const played = count(failures, 'single failure')
-  return `${isSafe ? `clients are served after ${failures === 1 ? 'the only' : 'each of'} ${played}` : `the check has played ${played}`}${maintenance}`
+  return `${isSafe ? `clients are served after ${failures === 1 ? 'the only' : 'each of'} ${played}` : `the check has simulated ${played}`}${maintenance}`
 }
 
 function listMetrics({ failures, unsafe, unknown, longestGap, weaknesses }: Outlook): Metric[] {

@@ -186,12 +186,12 @@ function describeAnswers(asked: readonly Service[], cluster: Cluster, { strength
   )
   const backEnds = new Set(
     asked
-      .flatMap(({ branches: [first] }) => (first?.balancer.noun === 'back end' ? first.pools : []))
+      .flatMap(({ branches: [first] }) => (first?.balancer.noun === 'backend' ? first.pools : []))
       .flatMap(({ servers }) => servers.filter(isUsable).map(({ name }) => name)),
   )
   const hosts = [
     length > 0 ? count(length, 'real server') : [],
-    backEnds.size > 0 ? count(backEnds.size, 'back end') : [],
+    backEnds.size > 0 ? count(backEnds.size, 'backend') : [],
   ].flat()
   const behind = directors.length > 0 && hosts.length > 0 ? ` on ${hosts.join(' and ')}` : ''
   const verb: string =

@@ -30,7 +30,7 @@ export const clusterRules = {
   'description-missing': {
     state: 'UNKNOWN',
     basis: 'risk',
-    when: 'a director does not describe its configuration, so the check may not know all VIPs and services',
+    when: 'a director does not report its configuration, so the check may not know all VIPs and services',
     breaks: [],
   },
   'copy-outdated': {
@@ -75,7 +75,7 @@ export const clusterRules = {
   'cannot-store': {
     state: 'WARNING',
     basis: 'risk',
-    when: 'a generated service cannot write to its store on the monitoring host',
+    when: 'a generated service cannot write to its state directory on the monitoring host',
     breaks: [],
     traits: ['of monitoring'],
   },
@@ -147,7 +147,7 @@ export const clusterRules = {
       missing: { breaks: ['holder', 'VIP'] },
       doubled: { breaks: ['VIP'] },
       'no-master': { shows: 'roles', breaks: [] },
-      'two-masters': { shows: 'sole holder', breaks: ['VIP', 'roles'], explains: ['log-errors:two-masters'] },
+      'two-masters': { shows: 'sole owner', breaks: ['VIP', 'roles'], explains: ['log-errors:two-masters'] },
     },
   },
   'vip-not-routed': {

@@ -47,7 +47,7 @@ export const resourceRules = {
     basis: 'observed',
     clients: 'slow',
     traits: ['of own host', 'of traffic'],
-    when: 'the full queue of a port has dropped at least 20 attempts to connect, and 2 % of all, since the last look',
+    when: 'the full queue of a port has dropped at least 20 attempts to connect, and 2 % of all, since the last check run',
   },
   'segments-resent': {
     state: 'WARNING',

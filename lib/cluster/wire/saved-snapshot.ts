@@ -113,12 +113,12 @@ export function readSavedSnapshot(file: string): Outcome<SavedSnapshot> {
   const parsed = parseJson(file.replace(/^\ufeff/, '').trimEnd())
   if (!parsed.ok) return parsed
   const sent: Readonly<Record<string, unknown>> = Object(parsed.value)
-  if ('causes' in sent) return refuse('it is the output of status --output json, not a saved look')
+  if ('causes' in sent) return refuse('it is the output of status --output json, not a saved snapshot')
   if (typeof sent.format === 'number' && sent.format > format)
     return refuse(`a later version has saved it, in format ${sent.format}`, [
       fix('Upgrade nagios-plugins-lvs on this host'),
     ])
-  if (!('look' in sent)) return refuse('it is JSON, but not a saved look')
+  if (!('look' in sent)) return refuse('it is JSON, but not a saved snapshot')
   if (sent.format !== format) return refuse('it has an invalid value at format')
   const { data, error } = content.safeParse(sent)
   const path = error?.issues[0]?.path ?? findChange(data, sent)

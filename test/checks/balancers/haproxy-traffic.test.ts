@@ -153,7 +153,7 @@ test('only the lines of this worker count, in each style of syslog and in the jo
   ])
 })
 
-describe('a look', () => {
+describe('a snapshot', () => {
   interface Scene {
     /** The answers that the counters have. undefined: no statistics. */
     readonly counted?: readonly [good: number, bad: number]
@@ -241,7 +241,7 @@ describe('a look', () => {
       'log: 0 of 100, no status',
     ],
     [
-      'does not take our own requests for good clients',
+      'does not take test requests for good clients',
       { counted: [4, 100], log: [...ours, ...ofOne] },
       'log: 100 of 104, 500',
     ],
@@ -251,7 +251,7 @@ describe('a look', () => {
       'log: 100 of 200, 500',
     ],
     ['needs no statistics', { log: [...good, ...bad] }, 'log: 100 of 200, 500'],
-    ['shows nothing for our own requests alone', { log: ours }, undefined],
+    ['shows nothing for test requests alone', { log: ours }, undefined],
     ['does not trust a filtered log alone', { log: bad, option: 'option dontlog-normal' }, undefined],
   ])('%s', async (_, scene, expected) => {
     const { summary, sent } = await look(scene)

@@ -15,7 +15,7 @@ const shop = (...lines: string[]) =>
   virtual('192.0.2.10 80', ...places.map(place => real(place.replace(':', ' '), ...lines)))
 const answer = (status: string, body = '') => `HTTP/1.1 ${status}\r\nConnection: close\r\n\r\n${body}`
 const allOf = (reply: Answers[string]): Answers => Object.fromEntries(places.map(place => [place, reply]))
-const denied = failure('denied', 'this host forbids the connection (packet filter)')
+const denied = failure('denied', 'this host forbids the connection (firewall)')
 const connection = { address: '192.0.2.11', port: 80, connectMs: 1 }
 const silent = failure('timeout', 'no answer within 5 s')
 
@@ -106,7 +106,7 @@ export const health: Scenarios = {
     state: 'CRITICAL',
     rules: ['no-real-server'],
     names: ['no answer from all 4 real servers, although the other director reaches them'],
-    hints: ['packet filter', '192.0.2.11'],
+    hints: ['firewall', '192.0.2.11'],
   },
   'this host lacks the routes to two real servers, and a router to the others': {
     ...ask(shop(), kernel(vip), {
@@ -125,7 +125,7 @@ export const health: Scenarios = {
     ...ask(shop(), kernel(vip), allOf(silent), [''], { ...nearby, ...unpinged }),
     state: 'CRITICAL',
     rules: ['no-real-server'],
-    names: ['all 4 real servers', 'probably a packet filter'],
+    names: ['all 4 real servers', 'probably a firewall'],
   },
   'one cause stops a virtual server, and leaves another to its sorry server': {
     ...ask(
@@ -202,7 +202,7 @@ export const health: Scenarios = {
     state: 'CRITICAL',
     rules: ['no-real-server'],
     names: ['no answer from all 4 real servers'],
-    hints: ['ping 192.0.2.11', 'packet filter'],
+    hints: ['ping 192.0.2.11', 'firewall'],
   },
   'the service hangs: it accepts connections, so the network is well': {
     ...ask(shop(...getHealth), kernel(vip), allOf({ ...silent, connection }), copies),

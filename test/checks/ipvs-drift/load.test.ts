@@ -104,7 +104,7 @@ test.each(['up', 'connections', 'server-connections'])(
 
 test('a plain number of real servers is refused, because it would be an upper limit', async () => {
   expect((await runOn(counting, '--up-critical', '2')).stdout).toMatch(
-    /UNKNOWN .*'2' is not a lower limit .*use '2:' for at least 2, or '0:2' for at most 2/,
+    /UNKNOWN .*'2' is not a lower threshold .*use '2:' for at least 2, or '0:2' for at most 2/,
   )
 })
 

@@ -74,7 +74,7 @@ test.each<[argv: string[], names: string[]]>([
   [['--virtual-server', 'fwmark:x'], ['fwmark:x']],
   [['--ignore', '192.0.2.0/33'], ['192.0.2.0/33']],
   [['--ignore', '192.0.2/24'], ['192.0.2/24']],
-  [['-w', '75'], ["'75' is not a lower limit in percent, use '75:' for at least 75 %"]],
+  [['-w', '75'], ["'75' is not a lower threshold in percent, use '75:' for at least 75 %"]],
   [['-c', '50%'], ["use '50:' for at least 50 %"]],
   [['-w', 'half'], ["in percent, such as '100:'"]],
   [['--config', ''], ['--config']],

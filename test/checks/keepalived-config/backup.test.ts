@@ -30,7 +30,7 @@ test.each([
   ['/etc/keepalived/keepalived.conf', '/backup/keepalived.conf'],
   ['/etc/keepalived/conf.d/web.conf', '/backup/conf.d/web.conf'],
   ['/srv/shared.conf', '/backup/srv/shared.conf'],
-])('in a folder: %s', (file, expected) => {
+])('in a directory: %s', (file, expected) => {
   expect(backupPathOf(file, '/etc/keepalived', '/backup')).toBe(expected)
 })
 

@@ -33,7 +33,7 @@ test('each program is reported once, at its first place', async () => {
   expect(await lint(absent, present(), text)).toEqual(['script-missing 35'])
 })
 
-test('a program without a path is looked for in the folders of keepalived', async () => {
+test('a program without a path is looked for in the directories of keepalived', async () => {
   const text = config.replace('/etc/keepalived/check web', 'check-web')
   expect(await lint(absent, absent, text)).toEqual(['script-missing 35'])
   expect(await lint(absent, present(), text)).toEqual([])

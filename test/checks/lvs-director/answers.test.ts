@@ -19,7 +19,7 @@ describe('connections of a real kernel', () => {
     const silent = found?.servers.filter(({ unanswered }) => unanswered > 0)
     expect(silent).toMatchObject([{ address: '192.0.2.22', unanswered: 2, witnessed: 2, clients: 1 }])
   })
-  test('the packet filter of the director drops all but the first packet', () => {
+  test('the firewall of the director drops all but the first packet', () => {
     const [found] = countAnswers(recorded('cut'))
     expect(found).toMatchObject({ cut: 8, regulars: 1 })
     expect(found?.servers.every(({ unanswered }) => unanswered > 0)).toBe(true)
@@ -67,7 +67,7 @@ describe('made up', () => {
     const waiting = new Map([['0000000A 0058 C000020A 0050', 59]])
     expect(look([connect('A', 16, 'SYN_RECV', 58)], waiting)).toMatchObject({ unanswered: 1 })
   })
-  test('a client repeats its SYN between two looks, but a flood only sends new ones', () => {
+  test('a client repeats its SYN between two snapshots, but a flood only sends new ones', () => {
     const halfOpen = (client: string, left: number) => ({
       ...connect(client, 16, 'SYN_RECV', left),
       port: '9000',

@@ -34,9 +34,9 @@ test.each([
     unreachable('2001:db8::2', 'Destination unreachable: Address unreachable'),
     'nobody',
   ],
-  ['its packet filter rejects ping', unreachable('192.0.2.10'), 'unknown'],
+  ['its firewall rejects ping', unreachable('192.0.2.10'), 'unknown'],
   ['a router has no route', unreachable('192.0.2.1', 'Destination Net Unreachable'), 'unknown'],
-  ['its packet filter drops ping', success(silent), 'unknown'],
+  ['its firewall drops ping', success(silent), 'unknown'],
   ['ping is not installed', noPing, 'unknown'],
 ])('%s', async (_, reply, answeredBy) => {
   expect(await look(['192.0.2.10'], reply)).toEqual([{ address: '192.0.2.10', answeredBy }])

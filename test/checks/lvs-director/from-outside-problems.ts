@@ -28,7 +28,7 @@ export const fromOutsideProblems: Readonly<
     },
   },
   'host-silent': {
-    'a packet filter drops everything from the monitoring host': {
+    'a firewall drops everything from the monitoring host': {
       ...remote({ ping: success(silent), connection: late, firstHop: firstHops.filtered }),
       names: ['192.0.2.11', 'ARP', 'port 22'],
       hints: ['check_lvs_director --firewall'],

@@ -171,7 +171,7 @@ export const logProblems: Record<keyof typeof logRules, Record<string, Problem>>
     },
   },
   flapping: {
-    'a packet filter drops adverts now and then': {
+    'a firewall drops adverts now and then': {
       facts: seen('flapping'),
       state: 'WARNING',
       names: ['VI_1', '10 times', '15 min', 'at most 4'],

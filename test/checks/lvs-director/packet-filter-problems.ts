@@ -262,7 +262,7 @@ export const filterProblems = {
     'sudo refuses': {
       argv: ['--firewall'],
       facts: unreadable(failure('denied', 'cannot run nft: permission denied, even with sudo -n')),
-      names: ['packet filter', 'permission denied'],
+      names: ['firewall', 'permission denied'],
     },
     'a part of the rules is missing': {
       argv: ['--firewall'],
@@ -273,7 +273,7 @@ export const filterProblems = {
           gap: failure('missing', 'nft is not installed'),
         }),
       ),
-      names: ['packet filter', 'nft'],
+      names: ['firewall', 'nft'],
     },
   },
   'mark-missing': {

@@ -320,7 +320,7 @@ export const pathProblems = {
       names: ['192.0.2.10:80'],
       hints: ['check_lvs_director --firewall'],
     },
-    'the packet filter drops all but the first packet': {
+    'the firewall drops all but the first packet': {
       facts: master(facts => {
         withAnswers([server({ witnessed: 0 })])(facts)
         for (const each of facts.path?.answers?.ok === true ? facts.path.answers.value : [])

@@ -96,7 +96,7 @@ async function look({ files = {}, weight = 1, servers = [21, 22, 23, 24], localS
 const route = (device: string) => JSON.stringify([{ dst: '192.0.2.22', dev: device }])
 
 describe('the way to real servers', () => {
-  test('a healthy cluster needs no look at routes or neighbours', async () => {
+  test('a healthy cluster needs no snapshot at routes or neighbours', async () => {
     const { path, started } = await look({})
     expect({ started, ways: path.ways, answers: path.answers }).toEqual({
       started: ['qdisc show'],

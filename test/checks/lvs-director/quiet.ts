@@ -59,7 +59,7 @@ export const quietSituations: Readonly<Record<string, DirectorFacts>> = {
   'firewalld allows VRRP': master(filteringAdverts({}, defaults.firewalldWithVrrp)),
   'firewalld allows AH': master(filteringAdverts({ usesAh: true }, defaults.firewalldWithVrrp)),
   'connection tracking lets unicast adverts through ufw': master(filteringAdverts(unicast, defaults.ufw)),
-  'unicast_peer also names this director, but the packet filter allows only the other one': master(
+  'unicast_peer also names this director, but the firewall allows only the other one': master(
     filteringAdverts(
       { ...unicast, source: '192.0.2.2', peers: ['192.0.2.2', '192.0.2.3'] },
       ['filter -A INPUT -s 192.0.2.3/32 -p vrrp -j ACCEPT'],

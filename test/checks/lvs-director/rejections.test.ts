@@ -40,7 +40,7 @@ const fill = (packets: number, size: number): number[] => Array(packets).fill(si
 
 test.each<[string, (at: number) => Step, boolean]>([
   ['clients repeat their large packets', () => [1, 1500, 60, 52], true],
-  ['the same, and a packet filter rejects some strangers', at => (at % 4 ? [1, 1500, 52] : [1]), true],
+  ['the same, and a firewall rejects some strangers', at => (at % 4 ? [1, 1500, 52] : [1]), true],
   ['new clients send smaller packets at once', () => [1, 1500, 1480, 72], false],
   [
     'a distant client sends smaller packets late',

@@ -55,7 +55,7 @@ const misplaced = master(facts => {
 
 describe('clients that connect during the check', () => {
   test.each<[string, DirectorFacts, Partial<Connected>, string]>([
-    ['a rule of the packet filter', dropped, {}, 'WARNING'],
+    ['a rule of the firewall', dropped, {}, 'WARNING'],
     ['a missing mark', unmarked, { services: ['FWM 5'] }, 'advice'],
     ['net.ipv4.ip_forward', unforwarded, {}, 'advice'],
     ['a route through a router', offLink, { method: 'DR' }, 'advice'],

@@ -95,7 +95,7 @@ export const arpScenarios: Scenarios = {
     names: ['eth0', 'arp_ignore is 8'],
     hints: ['sysctl -w net.ipv4.conf.all.arp_ignore=1'],
   },
-  'the packet filter keeps ARP quiet instead': {
+  'the firewall keeps ARP quiet instead': {
     facts: scene('dr-arp-off', arptables(dropRule, mangleRule)),
     state: 'OK',
     names: ['no ARP or NDP answers'],

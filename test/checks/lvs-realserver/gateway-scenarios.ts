@@ -77,7 +77,7 @@ export const gatewayScenarios: Scenarios = {
   'NAT: in one network, no connection can show SNAT': {
     facts: withWayBack({}, {}, true),
     state: 'OK',
-    names: ['way back not checked'],
+    names: ['return path not checked'],
   },
   'NAT: only the route to the clients leads to the director': {
     facts: withWayBack(forClients),
@@ -110,7 +110,7 @@ export const gatewayScenarios: Scenarios = {
       },
     ),
     state: 'OK',
-    names: ['way back not checked'],
+    names: ['return path not checked'],
   },
   'NAT: no default route, no gateway VIP, but clients of other networks': {
     facts: scene(

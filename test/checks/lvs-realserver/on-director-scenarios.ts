@@ -83,13 +83,13 @@ export const onDirectorScenarios: Scenarios = {
     ...director('holder', listenOn('127.0.0.1', vip), waiting),
     state: 'OK',
   },
-  'the packet filter of a director blocks its own service': {
+  'the firewall of a director blocks its own service': {
     ...director('holder', listenOn('0.0.0.0'), blocked),
     state: 'CRITICAL',
     rules: ['firewall-refuses'],
     names: ['--dport 80 -j DROP'],
   },
-  'the packet filter of a director forwards the port to a container': {
+  'the firewall of a director forwards the port to a container': {
     ...director(
       'holder',
       listenOn(),
@@ -137,7 +137,7 @@ export const onDirectorScenarios: Scenarios = {
     argv: [...argv, '--state', 'service-down=ok'],
     state: 'OK',
   },
-  'the packet filter of a standby would block its service': {
+  'the firewall of a standby would block its service': {
     ...director('standby with a script', listenOn('0.0.0.0'), blocked),
     state: 'WARNING',
     rules: ['standby-unready'],

@@ -11,13 +11,13 @@ const gap = failure(
 const partly = success({ asked: ['nft -j list ruleset'], ruleset: [], gap })
 
 export const packetFilterScenarios: Scenarios = {
-  'the packet filter checks the reverse path of unpacked packets': {
+  'the firewall checks the reverse path of unpacked packets': {
     facts: scene('tun-well', filterWith('-m rpfilter --invert -j DROP', 'PREROUTING', 'raw')),
     state: 'CRITICAL',
     rules: ['firewall-refuses'],
     names: ['rpfilter'],
   },
-  'the packet filter has no rule for the port': {
+  'the firewall has no rule for the port': {
     facts: scene('dr-firewall'),
     state: 'CRITICAL',
     rules: ['firewall'],
@@ -25,14 +25,14 @@ export const packetFilterScenarios: Scenarios = {
     hints: ['iptables -I INPUT -p tcp --dport 80 -j ACCEPT'],
   },
   // Health checks do not meet this rule.
-  'a packet filter rule blocks the VIP': {
+  'a firewall rule blocks the VIP': {
     facts: scene('dr-well', filterWith('-d 10.99.0.100/32 -p tcp -m tcp --dport 80 -j DROP')),
     state: 'CRITICAL',
     rules: ['firewall-refuses'],
     names: ['80', vip, 'iptables INPUT', '-d 10.99.0.100/32 -p tcp -m tcp --dport 80 -j DROP'],
     hints: ['iptables -D INPUT -d 10.99.0.100/32 -p tcp -m tcp --dport 80 -j DROP'],
   },
-  'clients connect, although a packet filter rule seems to block the VIP': {
+  'clients connect, although a firewall rule seems to block the VIP': {
     facts: scene(
       'dr-well',
       filterWith('-d 10.99.0.100/32 -p tcp -m tcp --dport 80 -j DROP'),
@@ -42,7 +42,7 @@ export const packetFilterScenarios: Scenarios = {
     rules: ['firewall-refuses'],
     names: [`clients connect to ${vip}:80`, 'iptables INPUT'],
   },
-  'a packet filter rule blocks the port on every address': {
+  'a firewall rule blocks the port on every address': {
     facts: scene(
       'dr-well',
       filterWith('-p tcp -m tcp --dport 80 -j REJECT --reject-with icmp-port-unreachable'),
@@ -89,7 +89,7 @@ export const packetFilterScenarios: Scenarios = {
     names: ['neighbour discovery', 'ip6tables INPUT'],
     hints: ['ip6tables -D INPUT -p ipv6-icmp -j DROP'],
   },
-  'the packet filter bans a director': {
+  'the firewall bans a director': {
     facts: scene('dr-well', filterWith('-s 10.99.0.11/32 -j DROP'), replace({ directors: ['10.99.0.11'] })),
     state: 'CRITICAL',
     rules: ['firewall-refuses'],
@@ -109,29 +109,29 @@ export const packetFilterScenarios: Scenarios = {
     names: [vip, '80', 'iptables INPUT'],
     hints: ['--limit 1/min'],
   },
-  'the packet filter bans some clients': {
+  'the firewall bans some clients': {
     facts: scene('dr-well', filterWith(['-s 203.0.113.8/32 -j DROP', '-m set --match-set bad src -j DROP'])),
     state: 'OK',
   },
-  'a packet filter rule for another port': {
+  'a firewall rule for another port': {
     facts: scene('dr-well', filterWith('-p tcp -m tcp --dport 8080 -j DROP')),
     state: 'OK',
   },
-  'the packet filter cannot be read, with --firewall': {
+  'the firewall cannot be read, with --firewall': {
     argv: ['--firewall'],
     facts: scene('dr-well', replace({ firewall: noFilter })),
     state: 'UNKNOWN',
     rules: ['firewall-unreadable'],
     names: ['nft'],
   },
-  'a part of the packet filter cannot be read, with --firewall': {
+  'a part of the firewall cannot be read, with --firewall': {
     argv: ['--firewall'],
     facts: scene('dr-well', replace({ firewall: partly })),
     state: 'UNKNOWN',
     rules: ['firewall-unreadable'],
     names: ['iptables-legacy-save'],
   },
-  'the packet filter cannot be read, without --firewall': {
+  'the firewall cannot be read, without --firewall': {
     facts: scene('dr-well', replace({ firewall: noFilter })),
     state: 'OK',
   },

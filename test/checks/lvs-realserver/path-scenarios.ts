@@ -504,7 +504,7 @@ export const pathScenarios: Scenarios = {
     ),
     state: 'OK',
   },
-  'NAT: the way back leads through the director': {
+  'NAT: the return path leads through the director': {
     facts: natWith({ client: '192.0.2.100', answer: leave('eth0', '10.99.0.254') }),
     state: 'OK',
   },

@@ -37,14 +37,14 @@ function proxy(
 const test = 'haproxy -c -f /etc/haproxy/haproxy.cfg'
 
 export const proxyScenarios: Scenarios = {
-  'back ends in maintenance, with another role, and a pool that is switched off': {
+  'backends in maintenance, with another role, and a pool that is switched off': {
     ...proxy({
       pools: [pool('app', leader, paused('maintenance'), follower), pool('old', paused('draining'))],
       skippedPools: ['certbot'],
     }),
     state: 'OK',
   },
-  'one port of a back end is silent, but another one passes its health check': {
+  'one port of a backend is silent, but another one passes its health check': {
     ...proxy({
       pools: [pool('app', dead({ kind: 'timeout' }), {}, { address: '192.0.2.21:81' })],
     }),
@@ -52,13 +52,13 @@ export const proxyScenarios: Scenarios = {
     rules: ['back-end-down'],
     hints: ['is running: it passes'],
   },
-  'the director forbids the connection to a back end': {
+  'the director forbids the connection to a backend': {
     ...proxy({ pools: [pool('app', dead({ kind: 'no connection', detail: 'permission denied' }), {})] }),
     state: 'WARNING',
     rules: ['back-end-down'],
     hints: ['SELinux'],
   },
-  'one of two back ends is down': {
+  'one of two backends is down': {
     ...proxy({ pools: [pool('app', {}, refused)] }),
     state: 'WARNING',
     rules: ['back-end-down'],
@@ -70,25 +70,25 @@ export const proxyScenarios: Scenarios = {
     rules: ['back-end-down'],
     names: ['app1', 'app2'],
   },
-  'a back end without a health check is down': {
+  'a backend without a health check is down': {
     ...proxy({ pools: [pool('app', {}, { alive: 'no', defect: { kind: 'refused' }, isUnchecked: true })] }),
     state: 'WARNING',
     rules: ['back-end-down'],
     names: ['app2'],
   },
-  'all back ends are down': {
+  'all backends are down': {
     ...proxy({ pools: [pool('app', refused, refused)] }),
     state: 'CRITICAL',
     rules: ['no-back-end'],
     names: [vip, 'app1', 'app2'],
   },
-  'a standby has no back end': {
+  'a standby has no backend': {
     ...proxy({ pools: [pool('app', paused('maintenance'))] }, 'standby'),
     state: 'WARNING',
     rules: ['no-back-end'],
     names: [vip, 'app1'],
   },
-  'one of two websites has lost all its back ends': {
+  'one of two websites has lost all its backends': {
     ...proxy({ pools: [pool('www', {}), { ...pool('shop', refused, paused('draining')), hadClient: true }] }),
     state: 'CRITICAL',
     rules: ['no-back-end'],
@@ -146,7 +146,7 @@ export const proxyScenarios: Scenarios = {
     rules: ['proxy-nearly-full'],
     names: ['shop', '194 of 200'],
   },
-  'the back ends of a pool are near their limits': {
+  'the backends of a pool are near their limits': {
     ...proxy({
       pools: [pool('app', { limit: 50 }, { limit: 50 })],
       nearlyFull: [{ scope: 'pool', name: 'app', services, used: 95, limit: 100 }],

@@ -38,13 +38,13 @@ export const redirectScenarios: Scenarios = {
     rules: ['service-not-on-vip'],
     names: ['127.0.0.1', rip],
   },
-  'the packet filter blocks the port behind REDIRECT': {
+  'the firewall blocks the port behind REDIRECT': {
     facts: withoutVip(to8080, listenAt(8080), filterWith('-p tcp -m tcp --dport 8080 -j DROP')),
     state: 'CRITICAL',
     rules: ['firewall-refuses'],
     names: ['port 8080', rip],
   },
-  'the packet filter blocks the port before REDIRECT, which no packet has there': {
+  'the firewall blocks the port before REDIRECT, which no packet has there': {
     facts: withoutVip(to8080, listenAt(8080), filterWith('-p tcp -m tcp --dport 80 -j DROP')),
     state: 'OK',
   },

@@ -96,7 +96,7 @@ export const serviceScenarios: Scenarios = {
     state: 'OK',
     names: ['80'],
   },
-  'no socket, but the packet filter forwards the port': {
+  'no socket, but the firewall forwards the port': {
     facts: scene('dr-well', expectOnly(vip), listenOn(), connections({ [`${vip}:80`]: 'answers' })),
     state: 'OK',
     names: ['80'],

@@ -35,9 +35,9 @@ function hostWith(looks: readonly (readonly number[])[]): { readonly probes: Pro
 
 describe('waiting connections', () => {
   const table: readonly [string, readonly (readonly number[])[], number | undefined, number][] = [
-    ['none: one look is enough', [[0]], undefined, 1],
+    ['none: one snapshot is enough', [[0]], undefined, 1],
     ['for a moment', [[3], [0]], undefined, 2],
-    ['in every look: the smallest number', [[3], [5], [4], [9], [9]], 3, 5],
+    ['in every snapshot: the smallest number', [[3], [5], [4], [9], [9]], 3, 5],
     ['fewer and fewer, then none', [[3], [2], [1], [0]], undefined, 4],
     ['for two processes with one port', [[1, 2]], 3, 5],
     ['for a socket that closes', [[3], []], undefined, 2],

@@ -149,15 +149,15 @@ export const tunnelScenarios: Scenarios = {
     rules: ['gue-port-missing'],
     hints: ['free port'],
   },
-  'the packet filter allows GUE, but not IPIP': {
+  'the firewall allows GUE, but not IPIP': {
     facts: scene('tun-well', sending(gue), withPorts({}), onlyProtocol('-p udp -m udp --dport 6080')),
     state: 'OK',
   },
-  'the packet filter allows GRE, but not IPIP': {
+  'the firewall allows GRE, but not IPIP': {
     facts: scene('tun-well', sending(gre), gre0, onlyProtocol('-p 47')),
     state: 'OK',
   },
-  'the packet filter allows IPIP, but not GRE': {
+  'the firewall allows IPIP, but not GRE': {
     facts: scene('tun-well', sending(gre), gre0, onlyProtocol('-p 4')),
     state: 'CRITICAL',
     rules: ['firewall'],

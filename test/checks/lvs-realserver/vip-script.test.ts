@@ -40,7 +40,7 @@ test.each([
   expect([script.ok && script.value.flaw?.reason, runs(path)]).toEqual([reason, reason === undefined])
 })
 
-test('a backup is a file, or a file of the same name in a folder; the facts contain no text of the script', async () => {
+test('a backup is a file, or a file of the same name in a directory; the facts contain no text of the script', async () => {
   using own = makeFolder()
   using backups = makeFolder()
   const path: string = own.write('lvs_real', good, 0o755)

@@ -14,7 +14,7 @@ function answerInTurn(...answers: CommandOutcome[]) {
   return shareSources({ ...probesThatAnswer(late), command }, deadline)
 }
 
-test('first looks share an answer, and a second look gets a new one', async () => {
+test('first snapshots share an answer, and a second look gets a new one', async () => {
   const probes = answerInTurn(print('old'), print('new'))
   expect(await forFirstReading(probes).command('ip', ['address'], deadline)).toEqual(print('old'))
   expect(await forFirstReading(probes).command('ip', ['address'], deadline)).toEqual(print('old'))

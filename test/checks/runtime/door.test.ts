@@ -35,8 +35,8 @@ async function ask(check: Check, found: Finding, argv: string[] = [], whyNoDoor:
 
 describe('a check whose door fails', () => {
   test.each([
-    ['OK', 'UNKNOWN - the door on this host fails'],
-    ['UNKNOWN', 'UNKNOWN - the door on this host fails'],
+    ['OK', 'UNKNOWN - the privileged helper on this host fails'],
+    ['UNKNOWN', 'UNKNOWN - the privileged helper on this host fails'],
     ['WARNING', 'WARNING - its own result'],
     ['CRITICAL', 'CRITICAL - its own result'],
   ] as const)('turns %s into "%s", and names the way out', async (found, line) => {
@@ -45,19 +45,24 @@ describe('a check whose door fails', () => {
     expect(rules).toContain('door-failed')
   })
 
-  test('stays OK if it does not need the door, or if --state accepts the loss', async () => {
+  test('stays OK if it does not need the privileged helper, or if --state accepts the loss', async () => {
     expect((await ask(config, well)).report.state).toBe('OK')
     expect((await ask(ping, well, ['-H', '192.0.2.10'])).report.state).toBe('OK')
     expect((await ask(director, well, ['--state', 'door-failed=ok'])).report.state).toBe('OK')
   })
 
-  test('needs the door for a script in a closed folder', async () => {
+  test('needs the privileged helper for a script in a closed directory', async () => {
     expect((await ask(config, { ...well, rule: 'script-unseen' })).rules).toEqual(['door-failed'])
   })
 
-  test('only adds a note if the door is not meant for the call', async () => {
-    const { output } = await ask(director, well, [], failure('denied', 'the door does not allow it'))
-    expect(output).toMatch(/^LVS DIRECTOR OK.*\nnote: .*because the door does not allow it\n$/)
+  test('only adds a note if the privileged helper is not meant for the call', async () => {
+    const { output } = await ask(
+      director,
+      well,
+      [],
+      failure('denied', 'the privileged helper does not allow it'),
+    )
+    expect(output).toMatch(/^LVS DIRECTOR OK.*\nnote: .*because the privileged helper does not allow it\n$/)
   })
 
   test('ends no alarm of its host', async () => {
@@ -68,7 +73,7 @@ describe('a check whose door fails', () => {
     const monitor = new Monitor('redundancy')
     expect(monitor.settle(withReports(healthy, blocked))).toHaveLength(1)
     const mails: string[] = monitor.settle(withReports(healthy, { ...report, host: 'd2' }))
-    expect(mails.join()).toContain('The door on d2 fails')
+    expect(mails.join()).toContain('The privileged helper on d2 fails')
     expect(mails.join()).not.toMatch(/RECOVERY|has ended/)
     const { told = [] } = readMemory(monitor.services[0]?.output ?? '') ?? {}
     expect(told.flatMap(each => [...each.keys()])).toContain('d2\tfirewall-refuses')

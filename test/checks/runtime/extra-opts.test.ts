@@ -106,7 +106,7 @@ describe('the file and the command line together', () => {
   ])('a file with %s', (_, bytes) => expectSame(load(bytes, 'x --extra-opts=a'), 'x -u/a -sGrüße'))
 })
 
-test('MP_CONFIG_FILE comes before the folders of NAGIOS_CONFIG_PATH', async () => {
+test('MP_CONFIG_FILE comes before the directories of NAGIOS_CONFIG_PATH', async () => {
   for (const name of ['first', 'second']) mkdirSync(join(folder.path, name))
   folder.write('first/nagios-plugins.ini', '[a]\nport=1')
   folder.write('first/plugins.ini', '[a]\nport=2')

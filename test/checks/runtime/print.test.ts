@@ -51,7 +51,7 @@ test('status shows its answer although it cannot write the page', async () => {
     '--output',
     'json',
   ])
-  expect(run).toMatchObject({ exitCode: 2, stderr: expect.stringContaining('its folder does not exist') })
+  expect(run).toMatchObject({ exitCode: 2, stderr: expect.stringContaining('its directory does not exist') })
   expect(JSON.parse(run.stdout).state).toBe('CRITICAL')
 })
 

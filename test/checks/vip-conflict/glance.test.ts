@@ -54,7 +54,7 @@ const nobody = [[], [], []]
 
 test.each<[string, Scene, number[], string[][]]>([
   ['one holder needs only a glance', { glance: one }, [], [[lvs1]]],
-  ['the holder itself hears nobody', { glance: nobody, held: true }, [], [[]]],
+  ['the owner itself hears nobody', { glance: nobody, held: true }, [], [[]]],
   ['silence may be a failover', { glance: nobody }, [1_500], [[], [lvs2]]],
   ['slow adverts make it last longer', { glance: nobody, interval: 2 }, [3_000], [[], [lvs2]]],
   [

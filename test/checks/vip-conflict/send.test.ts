@@ -50,7 +50,7 @@ async function send(place: Partial<VipPlace>, addresses: readonly string[], outp
 const [fromNowhere, fromOwn] = [`-b -c 3 -D -I eth0 ${vip}`, `-b -c 3 -s 192.0.2.1 -I eth0 ${vip}`]
 
 describe('an arping that ignores -s 0.0.0.0', () => {
-  test('finds the second holder with -D', async () => {
+  test('finds the second owner with -D', async () => {
     expect(await send({ held: true }, ['192.0.2.1', vip])).toMatchObject({
       sent: [fromNowhere],
       round: { value: { answers: [{ mac: lvs2 }] } },
@@ -64,7 +64,7 @@ describe('an arping that ignores -s 0.0.0.0', () => {
 
   test.each([
     ['a real server needs all answers', { onLoopback: true }, lvs1],
-    ['another interface of the holder has answered first', { held: true }, lvs2],
+    ['another interface of the owner has answered first', { held: true }, lvs2],
   ])('asks again from the own address: %s', async (_, place, mac) => {
     expect(await send(place, ['192.0.2.1'], old, mac)).toMatchObject({
       sent: [fromNowhere, fromOwn],

@@ -209,7 +209,7 @@ testScenarios(check, import.meta.dirname, {
     names: ['this monitoring host', vip, '192.0.2.66'],
     hints: [`ip route del ${vip} via 192.0.2.66 dev eth0`],
   },
-  'the packet filter of this host drops the packets': {
+  'the firewall of this host drops the packets': {
     facts: { targets: [{ ...answers(silent), firstHop: firstHops.held }] },
     state: 'UNKNOWN',
     rules: ['own-network'],

@@ -62,7 +62,7 @@ function compareVerdicts(views: Views): string[] {
         metric: findState(views, `lvs_cluster_${about}_state`),
       }),
     ),
-    ...implies(isHurting(clients), isHurting(state), `clients are hurt, but status is ${state}`),
+    ...implies(isHurting(clients), isHurting(state), `clients are affected, but status is ${state}`),
     ...implies(state !== 'OK', clients !== 'OK' || redundancy !== 'OK', `status is ${state}, but no alarm`),
   ]
 }
@@ -82,7 +82,7 @@ function compareHosts(views: Views): string[] {
   const rows = picture?.services.flatMap(({ servers }) => servers) ?? []
   const isBlamed = (name: string) => causes.some(({ hosts }) => hosts.includes(name))
   const [, serving = ''] =
-    /^(?:Clients are served by|Our own requests work via) ([^.]+)/.exec(
+    /^(?:Clients are served by|Test requests succeed via) ([^.]+)/.exec(
       formatPhrase(views.check('clients').text),
     ) ?? []
   const standing = /^(.*) stands? by/.exec(views.board.verdicts.reserve.text)?.[1] ?? ''
@@ -272,7 +272,7 @@ function compareFailures(views: Views): string[] {
     // The alarm plays the tables as they are configured, so its rules may be others.
     ...implies(weaknesses.length > 0, failover.state !== 'OK', `check_lvs_failover lacks ${weaknesses}`),
     ...implies(
-      reserve.title === 'Reserve is ready',
+      reserve.title === 'Standby is ready',
       failover.state === 'OK',
       `the reserve is ready, but check_lvs_failover is ${failover.state}`,
     ),

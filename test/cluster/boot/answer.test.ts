@@ -314,7 +314,7 @@ describe('a real server', () => {
     expect((await ask(call, files)).show(/^192.0.2.10$/)).toEqual(['192.0.2.10, not found, line ends'])
   })
 
-  test('a long script for the packet filter does not hide the rest', async () => {
+  test('a long script for the firewall does not hide the rest', async () => {
     const rules = Array.from(
       { length: 2_000 },
       (_, at) => `/sbin/iptables -A INPUT -p udp --dport ${at} -j DROP`,

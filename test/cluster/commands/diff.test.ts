@@ -46,7 +46,7 @@ test.each([
   ['--from old', 3, /^not compared on d1 and d2: .* needs version 0.12.0/],
   ['--from equal d1', 3, /name two hosts, or use --since/],
   ['--from equal d1 dd2', 3, /unknown host 'dd2', did you mean d2/],
-  ['--from equal --since 2030-01-01 00:00', 3, /this time is after the look/],
+  ['--from equal --since 2030-01-01 00:00', 3, /this time is after the snapshot/],
   ['--from equal --from tuned --since 1h', 3, /either --since or a second --from/],
 ])('diff %s', async (words, exitCode, output) => {
   expect(await diff(words)).toMatchObject({ exitCode, stdout: expect.stringMatching(output) })

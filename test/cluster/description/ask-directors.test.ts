@@ -196,7 +196,7 @@ describe('a director that does not answer', () => {
     await monitor.compare()
     monitor.load(instance({ priority: 150, id: 52 }))
     expect(await monitor.compare()).toMatch(
-      /^LVS CLUSTER UNKNOWN - d2 does not describe its configuration: connection refused/,
+      /^LVS CLUSTER UNKNOWN - d2 does not report its configuration: connection refused/,
     )
   })
 
@@ -293,7 +293,7 @@ describe('a site file with copies', () => {
     expect(output).toContain('the copy /etc/d1.conf stands in for d1')
     expect(output).not.toContain('description-missing')
     monitor.files['/etc/shop.yaml'] = names
-    expect(await monitor.check()).toContain('d2 does not describe its configuration')
+    expect(await monitor.check()).toContain('d2 does not report its configuration')
   })
 })
 
@@ -400,7 +400,9 @@ describe('one name', () => {
 
   test('does not call a peer down that only the directors may reach', async () => {
     const output = await new Monitor('', unicast(150, '10.0.0.2')).check('192.0.2.1')
-    expect(output).toContain('192.0.2.1 has the unicast peer 10.0.0.2, which does not describe itself')
+    expect(output).toContain(
+      '192.0.2.1 has the unicast peer 10.0.0.2, which does not report its configuration',
+    )
     expect(output).not.toContain('is down')
   })
 

@@ -71,8 +71,8 @@ export function askProxy(
   const isActive = director === directors[0]
   const stopped = `the proxy is stopped on the ${isActive ? 'active director' : 'standbys'}` as const
   if (fault === stopped || fault === 'the proxy is stopped everywhere') return 'refused'
-  const cutOff = isActive ? 'the active director lacks its back ends' : 'the standbys lack their back ends'
-  return fault === cutOff || fault === 'all back ends are dead' ? 'error' : undefined
+  const cutOff = isActive ? 'the active director lacks its backends' : 'the standbys lack their backends'
+  return fault === cutOff || fault === 'all backends are dead' ? 'error' : undefined
 }
 
 /** @param turn the number of the connection: round robin chooses its real server */
@@ -109,7 +109,7 @@ export function isCured(cluster: Cluster, application: Application, host: string
     'the director drops packets',
     'virtual servers are missing',
     'two directors are MASTER',
-    'the active director lacks its back ends',
+    'the active director lacks its backends',
     'the proxy is stopped on the active director',
   ]
   if (ofMaster.includes(fault)) return leaves

@@ -42,9 +42,9 @@ const table = {
 
 /** Of a proxy on the directors. Two of them may look like one fault, so they come alone. */
 const ofProxy = {
-  'all back ends are dead': { cause: /^(?:status|connections-failed)$/, of: ['local'] },
-  'the active director lacks its back ends': { cause: /^(?:status|connections-failed)$/, of: ['local'] },
-  'the standbys lack their back ends': { cause: /^standby-failed$/, of: ['local'] },
+  'all backends are dead': { cause: /^(?:status|connections-failed)$/, of: ['local'] },
+  'the active director lacks its backends': { cause: /^(?:status|connections-failed)$/, of: ['local'] },
+  'the standbys lack their backends': { cause: /^standby-failed$/, of: ['local'] },
   'the proxy is stopped on the active director': { cause: /^service-down$/, of: ['local'] },
   'the proxy is stopped on the standbys': { cause: /^standby-unready$/, of: ['local'] },
   'the proxy is stopped everywhere': { cause: /^service-down$/, of: ['local'] },

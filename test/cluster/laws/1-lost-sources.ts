@@ -35,7 +35,7 @@ export const lostSources: Law = {
 
 /** These words limit good news. */
 const reservation: RegExp =
-  /, but |not checked|no check|nothing confirms|our own request|accepts? connections|beyond what| old\b/i
+  /, but |not checked|no check|nothing confirms|the test request|accepts? connections|beyond what| old\b/i
 
 /** These words admit a loss. "Our own requests work" does not: a healthy cluster without logs gets that too. */
 const admission: RegExp = /not checked|unknown|no check|no results?|not tested/i

@@ -98,7 +98,8 @@ function classify({ check, problem: { rule, clients } }: Alarm): Kind {
 }
 
 /** The good news and the claim share a line. The numbers of the traffic do not count, because `status -v` always has them. */
-const bothFacts: RegExp = /(?:\bwork(?:s|ed)?|served|no request fails)\b.*(?:, although|, but|\.) \S/
+const bothFacts: RegExp =
+  /(?:\bwork(?:s|ed)?|succeeds?|served|no request fails)\b.*(?:, although|, but|\.) \S/
 
 function listDemands(alarm: Alarm, { status, clients, redundancy, views }: Output): Trial['demands'] {
   switch (classify(alarm)) {

@@ -109,7 +109,7 @@ testScenarios(check, import.meta.dirname, {
     ...on(pair(tracking(-60), {}, { isSilent: true }), '', '--downtimes', '0,1 lvs1,lvs2'),
     state: 'OK',
   },
-  'a weakness lasts during maintenance': {
+  'a failover risk lasts during maintenance': {
     ...on(pair(tracking(-20), {}, stopped), '', '--planned', 'lvs2'),
     state: 'WARNING',
     rules: ['vip-would-stay'],
@@ -211,7 +211,7 @@ testScenarios(check, import.meta.dirname, {
   },
 })
 
-test('the performance data count weaknesses and failures', async () => {
+test('the performance data count failover risks and failures', async () => {
   const { metrics } = await judge(check, on(pair(tracking(-60), {}, stopped)))
   expect(Object.fromEntries(metrics.map(({ label, value }) => [label, value]))).toEqual({
     weaknesses: 1,

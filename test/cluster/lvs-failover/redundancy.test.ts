@@ -29,7 +29,7 @@ const [sound, weak] = [tracking(-60), tracking(-20)]
 const web2 = '192.0.2.22'
 const swapped = [{ role: 'BACKUP' }, { role: 'MASTER' }] as const
 
-describe('a weakness of a healthy cluster makes Redundancy WARNING', () => {
+describe('a failover risk of a healthy cluster makes Redundancy WARNING', () => {
   test('its mail names the failure, the reason and the fix', async () => {
     expect(await askAbout(pair(weak))).toMatchObject({
       state: 'WARNING',
@@ -127,7 +127,7 @@ test('a preference that no director tracks is reported like another mistake in t
   )
 })
 
-describe('a fault does not hide an independent weakness', () => {
+describe('a fault does not hide an independent failover risk', () => {
   const other = (priority: number): string =>
     script('chk_mail') +
     instance(priority, 'track_script {\nchk_mail\n}', { name: 'MAIL', id: 52, address: '192.0.2.11' })
@@ -160,7 +160,7 @@ describe('a fault does not hide an independent weakness', () => {
     expect(listUnsafe(await gather(pair(config, first, second)))).toEqual(before)
   })
 
-  test('beside a lasting typo, a weakness has its own alarm and recovery', async () => {
+  test('beside a lasting typo, a failover risk has its own alarm and recovery', async () => {
     const typo = reportOf({ host: 'lvs1', check: 'check_keepalived_config' }, 'unknown-keyword', 'a typo', {
       state: 'WARNING',
     })
@@ -197,7 +197,7 @@ describe('mails', () => {
     expect(kindsOf(monitor.settle(await gather(pair(sound))))).toEqual(['RECOVERY 1'])
   })
 
-  test.each(faults)('so it has beside a known weakness: %s', async (_, spoil) => {
+  test.each(faults)('so it has beside a known failover risk: %s', async (_, spoil) => {
     const monitor = new Monitor('redundancy')
     const atRest = await gather(pair(weak))
     expect(kindsOf(monitor.settle(atRest))).toEqual(['PROBLEM 1 WARNING'])
@@ -206,7 +206,7 @@ describe('mails', () => {
     expect(kindsOf(monitor.settle(await gather(pair(sound))))).toEqual(['RECOVERY 1'])
   })
 
-  test('planned work and a change of roles neither end nor repeat a weakness', async () => {
+  test('planned work and a change of roles neither end nor repeat a failover risk', async () => {
     const patient = tracking(-60, 'nopreempt')
     const monitor = new Monitor('redundancy')
     expect(monitor.settle(await gather(pair(patient)))).toHaveLength(1)
@@ -218,7 +218,7 @@ describe('mails', () => {
     expect(monitor.services[0]?.state).toBe('WARNING')
   })
 
-  test('a weakness that comes with planned work waits for its end', async () => {
+  test('a failover risk that comes with planned work waits for its end', async () => {
     const words = ['--planned', 'lvs2']
     expect(ask(await gather(pair(weak), { words }), '--about', 'redundancy', ...words).state).toBe('OK')
   })
@@ -231,7 +231,7 @@ describe('mails', () => {
     expect(monitor.settle({ ...facts, isLate: true })).toEqual([])
   })
 
-  test('a second weakness is news', async () => {
+  test('a second failover risk is news', async () => {
     const both = (priority: number) =>
       script('chk_disk', 'weight -5') + weak(priority).replace('track_script {', '$&\nchk_disk')
     const monitor = new Monitor('redundancy')

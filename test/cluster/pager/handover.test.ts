@@ -120,7 +120,7 @@ test('a node takes over again if another run has overwritten its store', async (
 const line: string = 'for the next node: 7.abc'
 const words: readonly string[] = ['--about', 'clients', '--previous', 'HARD,0,OK,OK,OK,', '--handover']
 
-test('a run without a look repeats the line', () => {
+test('a run without a snapshot repeats the line', () => {
   const problem = { text: 'cannot read the site file', actions: [] }
   expect(ask({ ...pair, problem }, ...words, line).rest).toContain(line)
   const options = { about: 'clients', previous: { states: [] }, handover: handoverLine.parse(line) }

@@ -17,7 +17,7 @@ describe('clients', () => {
     const tell = (states: string) =>
       ask(healthy, '--about', 'clients', '--alarm', '2', '--previous', `HARD,0,${states},`).line
     // Nagios and Icinga also pass these states before the first check of the main service.
-    expect(tell('OK,OK,OK')).toBe('No news: the main service has no alarm')
+    expect(tell('OK,OK,OK')).toBe('No further alarm: the main service has no alarm')
     expect(tell('OK,CRITICAL,OK')).toBe('This alarm has ended, and the main service has none')
   })
 
@@ -36,10 +36,10 @@ describe('clients', () => {
       )
       expect(monitor.settle(withPorts({ [lasts]: 'refused' }))).toEqual(
         starting(
-          `RECOVERY 2: Clients get answers from 192.0.2.10:${ends} again. Not over yet: Clients get no answer from 192.0.2.10:${lasts}`,
+          `RECOVERY 2: Clients get answers from 192.0.2.10:${ends} again. Still open: Clients get no answer from 192.0.2.10:${lasts}`,
         ),
       )
-      expect(monitor.settle(healthy)).toEqual(starting('RECOVERY 1: Our own requests work via d1. '))
+      expect(monitor.settle(healthy)).toEqual(starting('RECOVERY 1: Test requests succeed via d1. '))
     }
   })
 
@@ -108,7 +108,7 @@ describe('clients', () => {
       starting('PROBLEM 2 CRITICAL: Clients get no answer from 192.0.2.10:80. '),
     )
     expect(monitor.settle(partial)).toEqual(
-      starting('RECOVERY 2: Clients get answers from 192.0.2.10:80 again. Not over yet: Some clients'),
+      starting('RECOVERY 2: Clients get answers from 192.0.2.10:80 again. Still open: Some clients'),
     )
   })
 
@@ -119,7 +119,7 @@ describe('clients', () => {
     monitor.settle(withPorts({ 80: 'refused' }))
     expect(monitor.settle(withPorts({ 80: 'slow' }))).toEqual(
       starting(
-        'RECOVERY 2: Clients get answers from 192.0.2.10:80 again. Not over yet: Clients wait too long for 192.0.2.10:80. ',
+        'RECOVERY 2: Clients get answers from 192.0.2.10:80 again. Still open: Clients wait too long for 192.0.2.10:80. ',
       ),
     )
   })
@@ -175,10 +175,7 @@ describe('clients', () => {
       return monitor.settle(withPorts(ports))
     })
     expect(mails[3]).toEqual(
-      starting(
-        'RECOVERY 2: Not over yet',
-        'PROBLEM 2 CRITICAL: Clients get no answer from 192.0.2.10:8080. ',
-      ),
+      starting('RECOVERY 2: Still open', 'PROBLEM 2 CRITICAL: Clients get no answer from 192.0.2.10:8080. '),
     )
   })
 
@@ -249,11 +246,11 @@ describe('redundancy', () => {
     expect(monitor.settle(withReports(healthy, oldBackup))).toHaveLength(1)
     monitor.acknowledge()
     expect(monitor.settle(withReports(recorded('standby-killed'), oldBackup))).toEqual(
-      starting('PROBLEM 2 WARNING: Our own requests work via d1. keepalived on d2 was killed'),
+      starting('PROBLEM 2 WARNING: Test requests succeed via d1. keepalived on d2 was killed'),
     )
     expect(monitor.settle(withReports(healthy, oldBackup))).toEqual(
       starting(
-        'RECOVERY 2: Our own requests work via d1. A fault of d2 has ended, but more is broken. On d2, the backup',
+        'RECOVERY 2: Test requests succeed via d1. A fault of d2 has ended, but more is broken. On d2, the backup',
       ),
     )
   })
@@ -265,7 +262,7 @@ describe('redundancy', () => {
     monitor.settle(facts)
     monitor.words = ['--planned', 'd1']
     expect(monitor.settle(facts)).toEqual(
-      starting('RECOVERY 2: Our own requests work via d2. d1 is in maintenance, but'),
+      starting('RECOVERY 2: Test requests succeed via d2. d1 is in maintenance, but'),
     )
   })
 
@@ -317,7 +314,7 @@ describe('redundancy', () => {
     monitor.settle(facts)
     monitor.words = ['--planned', 'r1']
     expect(monitor.settle(facts)).toEqual(
-      starting('RECOVERY 2: Our own requests work via d1. r1 is in maintenance'),
+      starting('RECOVERY 2: Test requests succeed via d1. r1 is in maintenance'),
     )
   })
 

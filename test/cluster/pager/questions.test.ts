@@ -134,7 +134,7 @@ describe('planned work', () => {
       '--planned',
       'd1',
     )
-    expect(`${state} ${line}`).toMatch(/^WARNING Our own requests work via d2. On r1, nothing listens[^(]*$/)
+    expect(`${state} ${line}`).toMatch(/^WARNING Test requests succeed via d2. On r1, nothing listens[^(]*$/)
   })
 
   test('the same fault is planned on one host, but not on the other', () => {
@@ -143,7 +143,7 @@ describe('planned work', () => {
     )
     const { causes, planned, explain } = diagnose({ ...withReports(healthy, ...old), planned: ['d1'] })
     expect([causes, planned].map(all => all.map(each => explain(each).sentence))).toEqual([
-      ['on d2, the backup is old. Our own requests still work via d1'],
+      ['on d2, the backup is old. Test requests still succeed via d1'],
       ['on d1, the backup is old'],
     ])
   })
@@ -163,7 +163,7 @@ describe('planned work', () => {
         '--downtimes',
         '1,2,0 d1,d2,r1',
       )
-      expect(`${state} ${line}`).toMatch(/^WARNING Our own requests work via d2. On d2, VRRP has crashed/)
+      expect(`${state} ${line}`).toMatch(/^WARNING Test requests succeed via d2. On d2, VRRP has crashed/)
     },
   )
 
@@ -195,7 +195,7 @@ describe('planned work', () => {
       '--planned',
       'd1',
     )
-    expect(line).toMatch(/^Our own requests work via d2. On d2, VI_WEB flaps\. /)
+    expect(line).toMatch(/^Test requests succeed via d2. On d2, VI_WEB flaps\. /)
     expect(rest.join()).toContain('Planned: d1 at 192.0.2.2 is down')
   })
 

@@ -80,7 +80,7 @@ describe('a mistake in a setting', () => {
   })
 })
 
-test('~ is the home folder of the user who runs the check', () => {
+test('~ is the home directory of the user who runs the check', () => {
   const { options } = read(
     'options: { check_vip_service: { auth-file: ~/a }, check_lvs_director: { log: ~/b } }',
   )

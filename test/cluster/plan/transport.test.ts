@@ -43,6 +43,6 @@ test.each([
     'options: { check_lvs_director: { state: flapping=ok } }',
     { firewall: true, state: ['firewall-unreadable=ok', 'flapping=ok'] },
   ],
-])('the packet filter with %j', (yaml, options) => {
+])('the firewall with %j', (yaml, options) => {
   expect(optionsOf(yaml)).toEqual(options)
 })

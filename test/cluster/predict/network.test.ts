@@ -87,7 +87,7 @@ describe('the network of the standby differs', () => {
     ['DR', {}, { filter: '-A INPUT -p tcp --dport 22 -j DROP' }, 'OK'],
     ['DR', {}, { filter: '-A FORWARD -d 203.0.113.0/24 -j DROP' }, 'OK'],
     ['NAT', {}, { filter: '-A FORWARD -d 203.0.113.0/24 -j DROP' }, 'UNKNOWN'],
-  ])('%s with %j on the holder and %j on the standby is %s', async (method, holder, standby, state) => {
+  ])('%s with %j on the owner and %j on the standby is %s', async (method, holder, standby, state) => {
     const cluster = await build(balancing({ method }), holder, standby)
     expect(stateOf(predictFailure(cluster, death))).toBe(state)
     expect(stateOf(predictFailure(cluster, [{ host: 'lvs2' }]))).toBe('OK')

@@ -132,7 +132,7 @@ test.each<[string, string, readonly Run[]]>([
   ['the clock was set back', 'the clock', [...tested, [91 * day, healthy], later, [2 * day, healthy]]],
   [
     'a request failed before a repair',
-    'clients have had trouble',
+    'clients have had errors',
     [before, [40, withoutAnswer(afterStop)], [60, afterStop], later],
   ],
   [
@@ -143,11 +143,7 @@ test.each<[string, string, readonly Run[]]>([
   ['there was time for a repair', 'no check saw an answer', [before, [300, afterStop], later]],
   ['the former director may have answered', 'no check saw an answer', [before, [30, afterStop], later]],
   ['the settings before it are unknown', 'no check ran', [[-3_600, healthy], [60, afterStop], later]],
-  [
-    'a later one has failed',
-    'clients have had trouble',
-    [...tested, [180, withoutAnswer(afterDeath)], later],
-  ],
+  ['a later one has failed', 'clients have had errors', [...tested, [180, withoutAnswer(afterDeath)], later]],
   [
     'only a MASTER shows a file',
     'the settings of lvs2 were unreadable',

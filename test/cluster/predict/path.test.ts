@@ -66,14 +66,14 @@ describe('a program on the directors', () => {
     expect(steps?.[0]?.status).toBe('next')
     expect([views.failover?.state, views.board.verdicts.reserve.title]).toEqual([
       'UNKNOWN',
-      'Reserve is not tested',
+      'Redundancy is not tested',
     ])
     expect(views.check('clients').state).toBe('OK')
     const [line = ''] = /failover-tested: .*/.exec(concerns[0]?.actions[0]?.text ?? '') ?? []
     const vouched = new Views(await lookAtProxy('not started', line))
     expect([vouched.failover?.state, vouched.board.verdicts.reserve.title]).toEqual([
       'OK',
-      'Reserve is ready',
+      'Standby is ready',
     ])
   })
 
@@ -87,14 +87,24 @@ describe('a program on the directors', () => {
 })
 
 describe('virtual servers', () => {
-  const gap = { subject: 'a part of the packet filter', reason: 'a rule is unknown', actions: [] }
+  const gap = {
+    subject: 'a part of the firewall',
+    kind: 'firewall',
+    reason: 'a rule is unknown',
+    actions: [],
+  }
   const unread = reportOf(director, 'addresses-unreadable', 'ip has failed', { state: 'UNKNOWN' })
 
   test.each([
     ['nothing special', well, 'OK', 'OK'],
     ['a filter that it may not read', { ...well, filterGrant: 'grant' }, 'UNKNOWN filter', 'OK'],
     ['an unknown rule', { ...well, unchecked: [gap] }, 'UNKNOWN filter', 'OK'],
-    ['a gap in its log', { ...well, unchecked: [{ ...gap, subject: 'the earlier log' }] }, 'OK', 'OK'],
+    [
+      'a gap in its log',
+      { ...well, unchecked: [{ ...gap, subject: 'the earlier log', kind: 'other' }] },
+      'OK',
+      'OK',
+    ],
     ['unreadable addresses', unread, 'UNKNOWN address', 'UNKNOWN address'],
   ])('a standby with %s', async (_, report, verdict, vouched) => {
     expect(failOver(withReport(await lookAt(pair(balancing())), report))).toBe(verdict)
@@ -176,7 +186,7 @@ describe('keepalived.conf', () => {
 describe('the present', () => {
   const silent = { isSilent: true } as const
 
-  test('Clients cannot tell while no director has described itself, although a request succeeds', async () => {
+  test('Clients cannot tell while no director has reported its configuration, although a request succeeds', async () => {
     const { state, text } = new Views(await lookAt(pair(instance, silent, silent), program)).check('clients')
     expect([state, formatPhrase(text)]).toEqual(['UNKNOWN', expect.stringContaining('may be missing')])
     expect(new Views(await lookAt(pair(instance, {}, silent), program)).check('clients').state).toBe('OK')

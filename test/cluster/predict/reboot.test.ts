@@ -132,7 +132,7 @@ describe('a director', () => {
     ['d1', '', 'CRITICAL'],
     ['d1', 'nopreempt', 'WARNING'],
     ['d2', '', 'WARNING'],
-  ])('only hurts clients without ip_forward if it takes the VIPs back: %s %s', (host, more, state) => {
+  ])('only affects clients without ip_forward if it takes the VIPs back: %s %s', (host, more, state) => {
     expect(listStates(judge(host, [keepalived, forwarding], { more }))).toEqual([`${state} lost-at-boot`])
   })
 

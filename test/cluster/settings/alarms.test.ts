@@ -33,7 +33,7 @@ test('status hides a reverted change, and does not call an unread source unchang
   ).toEqual(['no setting has changed on d1 and r4 since 03:10:02 (not compared: filter)'])
 })
 
-test('a source that the good look lacked is not called unchanged', async () => {
+test('a source that the good snapshot lacked is not called unchanged', async () => {
   const monitor = new Monitor()
   await monitor.look('reload')
   expect(
@@ -50,7 +50,7 @@ test('a change raises no alarm, but a later alarm lists it', async () => {
   expect(linesOf(await monitor.look(fault, { r4: tuned }))?.[0]).toMatch(/^changed .* on r4: net.a/)
 })
 
-test('a lasting warning does not hide the last good look of a new fault', async () => {
+test('a lasting warning does not hide the last good snapshot of a new fault', async () => {
   const monitor = new Monitor()
   await monitor.look('sync-daemon-stopped')
   expect(

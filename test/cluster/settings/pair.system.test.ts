@@ -27,7 +27,7 @@ need(...pairNeeds)('settings in a pair with nginx and the restricted agent', () 
     expect(await ask('diff d1 d2')).toMatchObject({
       exitCode: 0,
       stdout: '',
-      stderr: expect.stringContaining('packet filter'),
+      stderr: expect.stringContaining('firewall'),
     })
 
     await d2.shell('sysctl -w net.ipv4.ip_forward=0')

@@ -56,7 +56,7 @@ test('an unreadable script has no sum', async () => {
   expect(await sum({ readFile: async () => failure('denied', 'it is closed') })).toBeUndefined()
 })
 
-test('the door follows no script that another user may change', async () => {
+test('the privileged helper follows no script that another user may change', async () => {
   chmodSync(`${root}/opt/lb/notify`, 0o777)
   expect(await sum({ door: {} as NonNullable<Probes['door']> })).toBeUndefined()
 })

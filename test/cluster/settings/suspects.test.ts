@@ -10,8 +10,8 @@ const faults = {
   'silence of the clients': ['dr/output-mark', 'lvs1'],
   'silence, but on the standby': ['dr/output-mark', 'lvs2'],
   'usual traffic': ['dr/harmless-8', 'lvs1'],
-  'silent back end of the API': ['nginx/neighbour-192-0-2-14', 'lb1', 'lb2'],
-  'loss of all back ends': ['nginx/arp-4', 'lb1', 'lb2'],
+  'silent backend of the API': ['nginx/neighbour-192-0-2-14', 'lb1', 'lb2'],
+  'loss of all backends': ['nginx/arp-4', 'lb1', 'lb2'],
   '404 of the blog': ['nginx/proxy-pass-2', 'lb1', 'lb2'],
   '413 behind IPVS': ['dr/client-max-body-size-4', 'lvs1'],
   'proven lack of a route': ['nginx/no-route-default', 'lb1'],
@@ -57,14 +57,14 @@ const line = (block: string, name: string): Edit => ({
 })
 
 test.each<[keyof typeof faults, number, boolean, Edit]>([
-  ['silent back end of the API', 0, true, rule('-p tcp --dport 8082 -j DROP')],
-  ['silent back end of the API', 10, true, rule('-p tcp --dport 8082 -j DROP')],
-  ['silent back end of the API', 20, false, rule('-p tcp --dport 8082 -j DROP')],
-  ['silent back end of the API', 0, false, rule('-p tcp --dport 25 -j DROP')],
-  ['silent back end of the API', 0, false, rule('-p udp --dport 8082 -j DROP')],
-  ['silent back end of the API', 0, false, rule('-p tcp --dport 8082 -j ACCEPT')],
-  ['silent back end of the API', 0, true, line('upstream api', 'server')],
-  ['silent back end of the API', 0, false, line('upstream blog', 'server')],
+  ['silent backend of the API', 0, true, rule('-p tcp --dport 8082 -j DROP')],
+  ['silent backend of the API', 10, true, rule('-p tcp --dport 8082 -j DROP')],
+  ['silent backend of the API', 20, false, rule('-p tcp --dport 8082 -j DROP')],
+  ['silent backend of the API', 0, false, rule('-p tcp --dport 25 -j DROP')],
+  ['silent backend of the API', 0, false, rule('-p udp --dport 8082 -j DROP')],
+  ['silent backend of the API', 0, false, rule('-p tcp --dport 8082 -j ACCEPT')],
+  ['silent backend of the API', 0, true, line('upstream api', 'server')],
+  ['silent backend of the API', 0, false, line('upstream blog', 'server')],
   ['404 of the blog', 0, true, line('server blog.example.com', 'a line')],
   ['wrong certificate after a failover', 0, false, line('server blog.example.com', 'ssl_certificate')],
   ['404 of the blog', 0, false, line('server blog.example.com', 'gzip')],
@@ -81,7 +81,7 @@ test.each<[keyof typeof faults, number, boolean, Edit]>([
 test('an edited rule is one line, and the first step restores it', () => {
   const chain = { kind: 'filter', name: 'nft inet filter input rule' } as const
   const { changes, step } = explain(
-    'loss of all back ends',
+    'loss of all backends',
     0,
     { ...chain, after: 'ct state related accept' },
     { ...chain, before: 'ct state established,related accept' },

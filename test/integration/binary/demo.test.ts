@@ -28,7 +28,7 @@ describe('npm start', () => {
     expect(await ended).toEqual([[exitCode, null], ''])
   })
 
-  test("with words, it runs the program in the user's folder, and returns its exit code", async () => {
+  test("with words, it runs the program in the user's directory, and returns its exit code", async () => {
     const env = { INIT_CWD: join(import.meta.dirname, '../../fixtures/status') }
     expect(await runProgram([...demo, 'status', '--from', 'web1-down.json'], { env })).toMatchObject({
       exitCode: 2,

@@ -67,7 +67,7 @@ describe('files that are not a configuration or a table', () => {
     return path
   }
   test.each([
-    ['a folder', () => folder.path],
+    ['a directory', () => folder.path],
     ['a device', () => '/dev/zero'],
     ['a FIFO', makeFifo],
     ['a file of 2 GB', makeHuge],

@@ -52,7 +52,7 @@ describe('a file', () => {
 
   test.each<[string, () => string]>([
     ['a missing file', () => `${folder.path}/nosuch.conf`],
-    ['a folder', () => folder.path],
+    ['a directory', () => folder.path],
     ['a device', () => '/dev/zero'],
     [
       'a FIFO that nobody writes to',
@@ -137,7 +137,7 @@ describe('with another file', () => {
     })
   })
 
-  test('ok, warning: a folder of backups', async () => {
+  test('ok, warning: a directory of backups', async () => {
     mkdirSync(`${folder.path}/live/conf.d`, { recursive: true })
     mkdirSync(`${folder.path}/copies/conf.d`, { recursive: true })
     const text = `${goodConfig}include conf.d/*.conf\n`

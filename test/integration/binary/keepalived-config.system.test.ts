@@ -22,7 +22,7 @@ need('root', 'setpriv')('a user who may not read it', () => {
     expect(all).toContain(`setfacl -m u:nobody:r ${path}`)
   })
 
-  test('ok: a script in an unreadable folder is not reported as missing', async () => {
+  test('ok: a script in an unreadable directory is not reported as missing', async () => {
     mkdirSync(`${folder.path}/closed`)
     folder.write('closed/notify', '#!/bin/sh\n', 0o755)
     chmodSync(`${folder.path}/closed`, 0o700)

@@ -125,7 +125,7 @@ need(
       expectReport(report, rules.length === 0 ? 'OK' : 'CRITICAL', rules, named)
     })
 
-    need('nft')('forwarded by a packet filter', () => {
+    need('nft')('forwarded by a firewall', () => {
       test('ok: to another port, as for containers', async () => {
         using _vip = bind(`${vip}/32`)
         await using _listening = await listen('tcp,0.0.0.0,8080')

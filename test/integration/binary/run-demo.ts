@@ -29,7 +29,7 @@ export async function expectDemo(wrapper: readonly string[] = []): Promise<strin
     'check_vip_conflict OK 0',
     'check_vip_conflict CRITICAL 2',
   ])
-  expect(stdout).toMatch(/^shop is CRITICAL: .*web1 .*look here.*npm start -- status lb1 lb2 --ssh\n$/ms)
+  expect(stdout).toMatch(/^shop is CRITICAL: .*web1 .*, cause.*npm start -- status lb1 lb2 --ssh\n$/ms)
   expect(stdout.match(/.{1,100}\n?|\n/g)?.length).toBeLessThanOrEqual(maxLines)
   return stdout
 }

@@ -118,7 +118,7 @@ need(
     [`-H ${vip6} -p 54 ${www}`, 'CRITICAL 2 wrong-source', 'from [2001:db8::10]:54'],
     [`-H ${vip}:57 ${www}`, 'CRITICAL 2 unreachable', 'firewall'],
     [`-H ${vip6} -p 57 ${www}`, 'CRITICAL 2 unreachable', 'firewall'],
-    [`-H ${vip}:58 ${www}`, 'UNKNOWN 3 cannot-ask', 'packet filter'],
+    [`-H ${vip}:58 ${www}`, 'UNKNOWN 3 cannot-ask', 'firewall'],
     [`-H ${vip6} -p 59 ${www}`, 'CRITICAL 2 refused', 'datagram refused'],
   ])('--dns %s', async (words, verdict, text) => {
     expect(await from(`--dns ${words}`)).toMatchObject({ verdict, sentence: expect.stringContaining(text) })

@@ -65,7 +65,7 @@ need(
     expect(await from(...argv)).toMatchObject({ verdict, sentence: expect.stringContaining(name) })
   })
 
-  test('unknown: the packet filter of this host drops the packets', async () => {
+  test('unknown: the firewall of this host drops the packets', async () => {
     nft(wire.here, 'output', 'ip daddr 192.0.2.10 tcp dport 84 drop')
     const output = await from('-H', '192.0.2.10', '-p', '84', '-t', '2')
     expect(output.verdict).toBe('UNKNOWN 3 cannot-ask')

@@ -111,7 +111,7 @@ need(...bootNeeds)('a director whose only log is the journal', () => {
     await expectPlainOk('agent')
   })
 
-  test('reads the namespace of keepalived, which needs the group or the door', async () => {
+  test('reads the namespace of keepalived, which needs the group or the privileged helper', async () => {
     await restart('LogNamespace=lb')
     // The running keepalived keeps its namespace.
     await shell(`rm ${ofUnit}; systemctl daemon-reload; touch /run/broken; logged "to 130"; rotate; vacuum`)

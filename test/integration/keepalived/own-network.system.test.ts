@@ -48,7 +48,7 @@ need(...sceneNeeds, 'ping')('the monitoring host is at fault, and the VIP is wel
     await see('entry', m, 'check_vip_service', service, expected)
   })
 
-  test.concurrent('its own packet filter drops the packets', async () => {
+  test.concurrent('its own firewall drops the packets', async () => {
     await using lan = await makeLan()
     const { d1, m } = lan
     await take(d1, vip)

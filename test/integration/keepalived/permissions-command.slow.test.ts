@@ -31,7 +31,7 @@ const scenes: Readonly<Record<string, Scene>> = {
     commands: [openDoor],
     check: 'check_lvs_director',
   },
-  'included files in a closed folder, which other people use': {
+  'included files in a closed directory, which other people use': {
     close: `echo 'include conf.d/*.conf' >>${config}
       mkdir /etc/keepalived/conf.d
       echo '! empty' >'/etc/keepalived/conf.d/a b.conf'
@@ -58,7 +58,7 @@ const scenes: Readonly<Record<string, Scene>> = {
     ],
     check: 'check_lvs_director --no-log',
   },
-  'the packet filter': {
+  'the firewall': {
     close: 'nft add table inet wall',
     nrpe: [`check_lvs_realserver --vip ${vips[4]} -p 80 --firewall`],
     commands: [openDoor],
@@ -70,7 +70,7 @@ const scenes: Readonly<Record<string, Scene>> = {
     commands: [/ door --open --user nagios --allow log=\/run\/vrrp.log$/],
     check: 'check_lvs_director --log /run/vrrp.log',
   },
-  'a password of a check that does not pass the door': {
+  'a password of a check that does not pass the privileged helper': {
     close: 'echo user:password >/run/secret; chmod 600 /run/secret',
     nrpe: [`check_vip_service -H ${vips[4]} --auth-file /run/secret`],
     commands: ['chgrp nagios /run/secret', 'chmod g+r /run/secret'],

@@ -124,7 +124,7 @@ need(
     expectVerdict(other, { state: 'UNKNOWN', rule: 'not-permitted', names: [vips[4]] })
   })
 
-  test.concurrent('a real server: only the packet filter is unknown, until a line for sudoers allows it', async () => {
+  test.concurrent('a real server: only the firewall is unknown, until a line for sudoers allows it', async () => {
     await using lan = await makeLan()
     const { r1 } = lan
     await r1.shell('busybox httpd -p 80 -h /run')

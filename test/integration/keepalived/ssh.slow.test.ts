@@ -108,11 +108,11 @@ need(
   }, 90_000)
   afterAll(() => lan[Symbol.asyncDispose]())
 
-  test('a user with sudo gets full results without any setup, also of the packet filter', async () => {
+  test('a user with sudo gets full results without any setup, also of the firewall', async () => {
     await lan.r1.shell(closePort)
     const { stdout } = await status(...as('admin'))
     await lan.r1.shell('nft delete table inet wall')
-    expect(stdout).toMatch(/r1.*the packet filter blocks/)
+    expect(stdout).toMatch(/r1.*the firewall blocks/)
     expect(stdout).not.toMatch(/UNKNOWN|not checked|permission/)
     expect([lan.d1, lan.d2, lan.r1].map(countMails)).toEqual([0, 0, 0])
   })
@@ -149,7 +149,7 @@ need(
     )
   })
 
-  test('a user without sudo causes no mail, and the hint grants files, log and packet filter', async () => {
+  test('a user without sudo causes no mail, and the hint grants files, log and firewall', async () => {
     const director = [
       ...as('bob'),
       '--call',
@@ -167,18 +167,18 @@ need(
     expect(countMails(lan.d1)).toBe(0)
   })
 
-  test('a packet filter that is not granted is not checked, and status shows the way out', async () => {
+  test('a firewall that is not granted is not checked, and status shows the way out', async () => {
     await lan.r1.shell(closePort)
     const call = [...as('bob'), '--call', realServer]
     const before: Run = await relay('r1', call)
-    expect(before.stdout).toMatch(/^LVS REALSERVER OK - (?!the packet filter)/)
-    expect(before.stdout).toMatch(/the packet filter was not checked.*permissions --ssh --user bob/)
+    expect(before.stdout).toMatch(/^LVS REALSERVER OK - (?!the firewall)/)
+    expect(before.stdout).toMatch(/the firewall was not checked.*permissions --ssh --user bob/)
     const whole: Run = await status(...as('bob'))
-    expect(whole.stdout).toMatch(/the packet filter of (?:d2 and )?r1 was not checked/)
+    expect(whole.stdout).toMatch(/the firewall of (?:d2 and )?r1 was not checked/)
     await follow(lan.r1, whole, /lvs-checks permissions --ssh --user bob/, command => `${command} | sh`)
     expect(await relay('r1', call)).toMatchObject({
       exitCode: 2,
-      stdout: expect.stringContaining('the packet filter blocks'),
+      stdout: expect.stringContaining('the firewall blocks'),
     })
     await lan.r1.shell('nft delete table inet wall')
     expect([lan.d2, lan.r1].map(countMails)).toEqual([0, 0])
@@ -264,7 +264,7 @@ need(
     expect([lan.d1, lan.r1].map(countMails)).toEqual([0, 0])
   })
 
-  test('the door of the first user has stayed', async () => {
+  test('the privileged helper of the first user has stayed', async () => {
     expect((await relay('r1', [...as('bob'), '--call', realServer])).stdout).toMatch(
       /^LVS REALSERVER OK(?![\s\S]*not checked)/,
     )
@@ -346,7 +346,7 @@ need(
 
   test('ssh-setup does not trust the last known descriptions', async () => {
     const { stdout } = await onMonitor(['lvs-checks', 'ssh-setup', '--site', shop, '--login', 'carol'])
-    expect(stdout).toContain('No director has described itself')
+    expect(stdout).toContain('No director has reported its configuration')
     expect(stdout).not.toContain(hosts.r1[4])
   })
 

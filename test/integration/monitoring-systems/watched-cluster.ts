@@ -101,9 +101,9 @@ export function testCluster(
       )
       // After their retries, the services read the look of Clients.
       for (const name of ['shop-cluster!Cluster', 'r1!Real server DR 192.0.2.10']) {
-        const isShared = new RegExp(`^${name}[ :].* share one look`, 'm')
+        const isShared = new RegExp(`^${name}[ :].* share one snapshot`, 'm')
         await until(
-          `${name} to use the shared look`,
+          `${name} to use the shared snapshot`,
           async () => isShared.test(await monitor.outputs()) || undefined,
           60,
         )

@@ -100,7 +100,7 @@ function listProblemRules(
     [state === expected, `is not ${expected}`],
     [info.length <= preview, `has a first line of more than ${preview} characters`],
     [
-      new RegExp(`^LVS CLUSTER ${expected} - (?:Clients|Our own requests) `).test(who),
+      new RegExp(`^LVS CLUSTER ${expected} - (?:Clients|Test requests) `).test(who),
       'does not start with the clients',
     ],
     ...incident.map(
@@ -120,8 +120,8 @@ function listProblemRules(
 function listRecoveryRules({ info }: Notification, { sender, incident, remaining }: ExpectedMail): Rule[] {
   if (sender !== 'news') return [[info.startsWith('LVS CLUSTER OK - '), 'does not start with OK']]
   const [over = '', rest = ''] = info
-    .replace(/(?:Clients are served by|Our own requests work via) \w+/, '')
-    .split(/Not over yet|more is broken/)
+    .replace(/(?:Clients are served by|Test requests succeed via) \w+/, '')
+    .split(/Still open|more is broken/)
   return [
     ...incident.map((each): Rule => [names(over, each), `does not report the end on ${nameOf(each)}`]),
     [remaining.some(each => names(rest, each)), 'does not name what still fails'],

@@ -114,5 +114,5 @@ async function install(host: Host, system: System): Promise<void> {
   writeFileSync(host.path(`${etc}/conf.d/${contactFile}`), [...names].map(system.defineContact).join(''))
   writeSite(host)
   await host.shell(`${builtChecks}/lvs-checks objects ${format} --site ${siteFile} -o ${etc}/conf.d >/run/objects 2>&1
-    sed -n 's/^hint: Let it mail all lines: //p' /run/objects | sh -e`)
+    sed -n 's/^hint: Let it send all lines: //p' /run/objects | sh -e`)
 }

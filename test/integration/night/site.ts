@@ -41,7 +41,7 @@ notify:
   # No deploy of the night lasts so long, however busy the machine is.
   grace: 3600
   clients: { contacts: { users: [${contacts.Clients}] }, check: ${JSON.stringify(pace)} }
-  # It runs each second too, because the other second is for the look of Clients.
+  # It runs each second too, because the other second is for the snapshot of Clients.
   redundancy: { check: ${JSON.stringify({ ...pace, interval: 2 })} }
 options:
   check_vip_conflict: { arping: ${quickArping.file} }

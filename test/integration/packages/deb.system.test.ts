@@ -74,7 +74,7 @@ need(
     expect(readFileSync(join(root.folder, config), 'utf8')).toBe(`# Older.\n${change}`)
   })
 
-  test('an upgrade makes the folder that old CheckCommands of Icinga 2 list', async () => {
+  test('an upgrade makes the directory that old CheckCommands of Icinga 2 list', async () => {
     const { stdout } = await root.run(['stat', '--format=%a', '/run/lvs-checks', '/run/lvs-checks/icinga'])
     expect(stdout).toBe('755\n755\n')
   })

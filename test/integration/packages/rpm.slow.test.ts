@@ -85,14 +85,14 @@ need('root', 'packagers')('the package for Red Hat, in an empty root', () => {
     expect(stdout).toBe('')
   })
 
-  test('an upgrade makes the folder that old CheckCommands of Icinga 2 list, for each boot too', () => {
+  test('an upgrade makes the directory that old CheckCommands of Icinga 2 list, for each boot too', () => {
     expect(statSync(join(root, 'run/lvs-checks/icinga')).mode & 0o777).toBe(0o755)
     expect(readFileSync(join(root, 'usr/lib/tmpfiles.d/lvs-checks.conf'), 'utf8')).toContain(
       '/run/lvs-checks/icinga',
     )
   })
 
-  test('owns only folders with its name', async () => {
+  test('owns only directories with its name', async () => {
     const format = '[%{FILEMODES:perms} %{FILENAMES}\\n]'
     const { stdout } = await run('rpm', ['--query', '--package', '--queryformat', format, rpm])
     const folders: readonly string[] = stdout.split('\n').filter(line => line.startsWith('d'))
@@ -158,7 +158,7 @@ need('root', 'packagers')('the package for Red Hat, in an empty root', () => {
       expect(stdout).toMatch(/^# .*ip is not installed/m)
     })
 
-    test('the help names the folder of Nagios on this host', async () => {
+    test('the help names the directory of Nagios on this host', async () => {
       expect((await runThere('lvs-checks', 'objects', '--help')).stdout).toContain('-o /etc/nagios/conf.d ')
     })
   })

@@ -13,7 +13,7 @@ function makeSnapshot(states: Record<string, string>, packages: Record<string, s
 test('the plan of 0.12.0 lacks the changes for hidepid', () => {
   const plan: string = `4. Set up the agent on lvs1
      An agent is the user lvs-checks, with a key that can only run the checks. It gets missing programs, such as arping.
-     A service of systemd, the door, lets it see what root sees. It can change nothing.`
+     A service of systemd, the privileged helper, lets it see what root sees. It can change nothing.`
   const before: Snapshot = makeSnapshot({ 'file /etc/fstab': 'old', 'mount /proc': 'old' })
   const after: Snapshot = makeSnapshot({
     'file /etc/fstab': 'new',
@@ -29,7 +29,7 @@ test.for([
   ['user lvs-checks', 'the user lvs-checks-reader'],
   ['user lvs-checks-reader', 'the user lvs-checks'],
   ['unit lvs-checks@nagios.service', 'the user lvs-checks'],
-  ['file /etc/lvs-checks-door/nagios', 'the folder /etc/lvs-checks'],
+  ['file /etc/lvs-checks-door/nagios', 'the directory /etc/lvs-checks'],
   ['file /etc/sudoers.d/lvs-checks', 'the user lvs-checks, and /etc/fstab'],
 ] as const)('%s is not announced by "%s"', ([key, plan]) => {
   const [without, withIt] = [makeSnapshot({}), makeSnapshot({ [key]: 'new' })]

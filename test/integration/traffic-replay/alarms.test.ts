@@ -115,7 +115,7 @@ describe('without visitors', () => {
     await play(replay, 18)
     replay.director.advance(25 * hour)
     expect(await play(replay, 25 * 60 + 3)).toBe('CRITICAL UNKNOWN')
-    expect(show(await replay.takeSnapshot())).toMatch(/no repair is proven.*--confirm-repair/s)
+    expect(show(await replay.takeSnapshot())).toMatch(/a recovery is not confirmed.*--confirm-repair/s)
     await replay.takeSnapshot({ 'confirm-repair': true })
     expect(await play(replay, 25 * 60 + 8)).toBe('CRITICAL UNKNOWN OK')
   })
@@ -128,7 +128,7 @@ describe('without visitors', () => {
     expect(await play(replay, 30)).toBe('CRITICAL OK CRITICAL')
   })
 
-  test('our own requests end an outage that they have seen', async () => {
+  test('test requests end an outage that they have seen', async () => {
     const replay = start(requests)
     await play(replay, 10)
     const refusal = reportOf(

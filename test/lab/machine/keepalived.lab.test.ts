@@ -19,7 +19,7 @@ need('lab')('LAB_KEEPALIVED', () => {
 
   test.each([
     { title: 'a missing file', make: () => undefined, reason: 'does not exist' },
-    { title: 'a folder', make: () => undefined, name: '.', reason: 'is not an executable file' },
+    { title: 'a directory', make: () => undefined, name: '.', reason: 'is not an executable file' },
     { title: 'a file without permission', make: debian, mode: 0o644, reason: 'is not an executable file' },
     {
       title: 'another program',

@@ -135,7 +135,7 @@ export const removeRealServer: Operation = {
     },
     {
       on: ['m'],
-      text: 'Wait until its connections have ended: `--stop` only exits with 0 if stopping the service hurts nobody. Persistent clients only leave if net.ipv4.vs.expire_quiescent_template is 1 on the directors. A client that has vanished counts for 15 minutes. To find those, run `ipvsadm -Lnc` on d1: each packet sets the time of a connection back to 15:00. If all are silent for longer than any request takes, you need not wait.',
+      text: 'Wait until its connections have ended: `--stop` only exits with 0 if stopping the service affects nobody. Persistent clients only leave if net.ipv4.vs.expire_quiescent_template is 1 on the directors. A client that has vanished counts for 15 minutes. To find those, run `ipvsadm -Lnc` on d1: each packet sets the time of a connection back to 15:00. If all are silent for longer than any request takes, you need not wait.',
       commands: ['until lvs-checks what-if --site shop.yaml --stop r2; do sleep 10; done'],
       inLab: [untilSilent(ofReplaced)],
       expects: [isOk('director d1'), isOk('real server r2')],

@@ -19,6 +19,6 @@ export function writeTexts(file: URL, texts: Iterable<readonly [name: string, te
 
 export function openSnapshot(text: string): Snapshot {
   const read = readSavedSnapshot(text)
-  if (!read.ok) throw new Error(`cannot open a saved look: ${read.text}`)
+  if (!read.ok) throw new Error(`cannot open a saved snapshot: ${read.text}`)
   return read.value.look
 }

@@ -64,14 +64,14 @@ describe('a slow real server', () => {
     expect(showFirst(slow)).toMatchInlineSnapshot(`
       "shop is WARNING: some clients wait 4 s for 192.0.2.10:80. web2 is slow: a connection lasts 4 s there, but less than 1 s on web1
         web2: 4 s for 7 connections. web1: less than 1 s for 5 connections
-      look next: On web2, check the load, and what the application waits for
+      next step: On web2, check the load, and what the application waits for
       or: if long connections are normal, find out why the others end theirs at once
       more: lvs-checks explain server-outlier"
     `)
     expect(notify(slow)).toBe('WARNING')
   })
 
-  test('is named after three own requests, but one look does not notify', () => {
+  test('is named after three own requests, but one snapshot does not notify', () => {
     expect(showFirst(withTimings())).toMatchInlineSnapshot(`
       "shop is WARNING: some clients wait 4 s for 192.0.2.10:80. web2 needs 4 s, but web1 only 4 ms
         web2: 4 s for 3 requests. web1: 4 ms for 3 requests

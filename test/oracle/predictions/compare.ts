@@ -68,7 +68,7 @@ export function compare(
     return { mistakes: isRight ? [] : [`it does not keep moving between ${course.after}`], deviation: 0 }
   }
   if (String(after) !== String(course.after.toSorted()))
-    return { mistakes: [`the holders are [${after}], not [${course.after}]`], deviation: 0 }
+    return { mistakes: [`the owners are [${after}], not [${course.after}]`], deviation: 0 }
   const sum = (isCounted: (holders: readonly string[]) => boolean): number =>
     isCounted(after)
       ? 0

@@ -7,7 +7,7 @@ need(
   'netns',
   'nft',
   'iptables',
-)('the kernel and the check of the packet filter', () => {
+)('the kernel and the check of the firewall', () => {
   test('agree on the usual rule sets, and on 30 random ones', { timeout: 300_000 }, async () => {
     const words = [
       process.execPath,

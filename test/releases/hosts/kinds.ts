@@ -7,7 +7,7 @@ const kinds: Readonly<Record<string, RegExp>> = {
   'way to ask for a description': /-calls$/,
   'version of NRPE': /\/nrpe-[^/]+$/,
   'command that has generated the objects': /\/shop0?-\w+$/,
-  'shared look': /\/look-\w+$/,
+  'shared snapshot': /\/look-\w+$/,
   'shared outputs': /\/outputs-[^/]+$/,
   history: /\/history\.[^/]+$/,
   alarms: /\/pager\.shop[^/]+$/,
@@ -56,8 +56,8 @@ const kinds: Readonly<Record<string, RegExp>> = {
   'scratch files of the installer': /-setup\/(?:log|packages)$/,
   'missing programs': /\/lvs-checks-missing$/,
   'restricted key': /\.ssh\/authorized_keys$/,
-  'options of a door': /\/etc\/lvs-checks-door\//,
-  'unit of the door': /\/lvs-checks-door@\.service$/,
+  'options of a privileged helper': /\/etc\/lvs-checks-door\//,
+  'unit of the privileged helper': /\/lvs-checks-door@\.service$/,
 }
 
 /** The kinds that these folders lack, and the files in their stores and records that have no known kind. */

@@ -70,7 +70,7 @@ describe.each(releasesWithHosts)('after the setup of %s', release => {
     })
   })
 
-  test('the door still allows its further option', async () => {
+  test('the privileged helper still allows its further option', async () => {
     host.root = locateHosts(release, 'director')
     const call: string = `check_lvs_director --${allowedOption}`
     await expect(askKey(call)).rejects.toThrow('does not allow')

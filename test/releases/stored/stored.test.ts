@@ -190,7 +190,7 @@ describe.each(takeSample(releasesWith('store'), 4))('a monitoring host of %s', r
 
 describe.each(takeSample(releasesWith('looks'), 4))('%s', release => {
   test.each(Object.entries(stages))(
-    'its saved look of the stage %s gives the same answer',
+    'its saved snapshot of the stage %s gives the same answer',
     async (stage, ports) => {
       const program = { checks: parts, probes: world, colour: false, siteFolder: '' }
       const words = ['--from', locateStored(release, `looks/${stage}.json`)]
@@ -201,7 +201,7 @@ describe.each(takeSample(releasesWith('looks'), 4))('%s', release => {
     },
   )
 
-  test('its history is listed, --at opens it, and a new look continues it', async () => {
+  test('its history is listed, --at opens it, and a new snapshot continues it', async () => {
     using host = upgrade(release)
     const time = snapshotOf(release, 'repaired').ended + 60_000
     vi.setSystemTime(time)
@@ -232,7 +232,7 @@ describe.each(takeSample(releasesWith('looks'), 4))('%s', release => {
     )
   })
 
-  test('its shared look and results open, but only the same version takes them instead of asking', async () => {
+  test('its shared snapshot and results open, but only the same version takes them instead of asking', async () => {
     using host = upgrade(release)
     const readShared = (name = '') => readFileSync(join(host.own, name), 'utf8').split('\n')
     const [, , look = ''] = readShared(readdirSync(host.own).find(name => name.startsWith('look-')))
@@ -285,14 +285,14 @@ describe.each(releasesWith('director/door'))('the past that %s has stored', rele
     readdirSync(folder).find(name => name.startsWith(start)) ?? expect.fail(`${start} is missing`)
   const listChanges = ({ past }: Snapshot) => new Unpacker().readChanges(past?.hosts[0]?.journal ?? '')
 
-  test('the next look keeps the changes of settings, and adds none', async () => {
+  test('the next snapshot keeps the changes of settings, and adds none', async () => {
     using host = upgrade(release)
     const changes = listChanges(await playRun(next, host.probes, readOptions()))
     expect(JSON.stringify(changes)).toContain(changedSetting)
     expect(changes).toEqual(listChanges(repaired))
   })
 
-  test('the next look knows the spells, the outages and the used pools', async () => {
+  test('the next snapshot knows the spells, the outages and the used pools', async () => {
     using host = upgrade(release)
     const { probes } = host
     // The second run finds them in the file of the first one.
@@ -307,7 +307,7 @@ describe.each(releasesWith('director/door'))('the past that %s has stored', rele
     expect(await loadUsedPools(next, readOptions(), probes)).toEqual(['web'])
   })
 
-  test('its saved look still knows when its troubles began', () => {
+  test('its saved snapshot still knows when its troubles began', () => {
     const cluster = makeCluster(snapshotOf(release, 'two-outages'))
     expect(cluster.sightings.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['fault', 'outage']))
     expect(cluster.settings.findGoodLook(cluster.problems)?.time).toBeLessThan(
@@ -340,7 +340,7 @@ describe.each(releasesWith('director/door'))('the past that %s has stored', rele
     expect(JSON.stringify(listChanges(own))).toContain(':8080')
   })
 
-  test("the unit of its door starts today's keeper, and has the folders that this needs", () => {
+  test("the unit of its privileged helper starts today's keeper, and has the directories that this needs", () => {
     const select = (unit: string) => unit.match(/^(?:ExecStart|RuntimeDirectory|ReadWritePaths)=.*/gm)
     expect(select(read(release, 'director/door.service'))).toEqual(
       select(renderUnit('/usr/lib/nagios/plugins/lvs-checks')),

@@ -77,7 +77,7 @@ export const scenarios: Scenarios<Pair> = {
     },
   },
   'master-cannot-reach-back-ends': {
-    title: "a new firewall of the back ends rejects d1, which keeps the VIP; Red Hat's file",
+    title: "a new firewall of the backends rejects d1, which keeps the VIP; Red Hat's file",
     topology: proxyPair(withHaproxy({ isRedHat: true })),
     cause: async pair => {
       await pair.hosts.r1.shell(
@@ -100,7 +100,7 @@ export const scenarios: Scenarios<Pair> = {
   },
   'health-page-removed': {
     title:
-      'a release removed /health, so HAProxy uses no back end although both work; the agents run without root',
+      'a release removed /health, so HAProxy uses no backend although both work; the agents run without root',
     topology: proxyPair(withHaproxy({ isUnprivileged: true })),
     cause: async pair => {
       await pair.hosts.r1.shell('rm /var/www/app[12]/health')

@@ -140,7 +140,7 @@ while (my $client = $server->accept) {
 
 export const scenarios: Scenarios<Pair> = {
   'back-end-certificate-expired': {
-    title: 'HAProxy verifies the certificates of its back ends, and the one of app2 has expired',
+    title: 'HAProxy verifies the certificates of its backends, and the one of app2 has expired',
     topology: proxyPair(
       withHaproxy({
         servers: [serverLine('app1', 443, verifiesTls), serverLine('app2', 443, verifiesTls)],

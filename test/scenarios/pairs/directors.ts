@@ -117,7 +117,7 @@ export const scenarios: Scenarios<Pair> = {
   },
   'master-answers-503': {
     title:
-      'haproxy.cfg on d1 still has the old ports of the back ends, so d1 answers 503 although d2 could serve',
+      'haproxy.cfg on d1 still has the old ports of the backends, so d1 answers 503 although d2 could serve',
     topology: proxyPair({ proxy: 'haproxy' }),
     cause: async pair => {
       pair.editProxy('d1', ':808', ':908')
@@ -133,7 +133,7 @@ export const scenarios: Scenarios<Pair> = {
       rule: 'no-back-end',
       on: 'd1',
       firstLine: anyName('d1'),
-      says: [/\b503\b|no back end|cannot use back ends/],
+      says: [/\b503\b|no backend|cannot use backends/],
       never: [
         saysFiltered(),
         saysSplitBrain,
@@ -194,7 +194,7 @@ export const scenarios: Scenarios<Pair> = {
     },
   },
   'standby-not-allowed-by-back-ends': {
-    title: 'the firewall of the back ends does not know d2, so nginx there answers 502',
+    title: 'the firewall of the backends does not know d2, so nginx there answers 502',
     topology: proxyPair({ proxy: 'nginx' }),
     cause: pair =>
       pair.hosts.r1.shell(
@@ -209,7 +209,7 @@ export const scenarios: Scenarios<Pair> = {
       rule: 'no-back-end',
       on: 'd2',
       firstLine: anyName('d2'),
-      says: [/\b502\b|no back end/],
+      says: [/\b502\b|no backend/],
       never: [saysFiltered(), saysSplitBrain, saysNotListening('d2'), /^shop is CRITICAL/],
     },
   },

@@ -249,8 +249,7 @@ export const scenarios: Scenarios<Pair> = {
     },
   },
   'unlisted-port-has-no-back-end': {
-    title:
-      'both directors serve port 8080, which the site file lacks, and its only back end app3 has stopped',
+    title: 'both directors serve port 8080, which the site file lacks, and its only backend app3 has stopped',
     topology: proxyPair(
       withHaproxy({
         sections:

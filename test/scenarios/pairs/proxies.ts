@@ -181,7 +181,7 @@ export const scenarios: Scenarios<Pair> = {
   },
   'no-sync-group': {
     title:
-      'd1 has lost its link to the back ends: the inner VIP has moved, but without a sync group the outer one stays',
+      'd1 has lost its link to the backends: the inner VIP has moved, but without a sync group the outer one stays',
     topology: proxyPair(
       {
         proxy: 'haproxy',

@@ -13,7 +13,7 @@ const onBoth = (pair: Pair, line: string) => Promise.all(directors.map(each => p
 
 export const scenarios: Scenarios<Pair> = {
   'redirected-ports': {
-    title: 'HAProxy listens on high ports, and the packet filter redirects the ports of the VIP there',
+    title: 'HAProxy listens on high ports, and the firewall redirects the ports of the VIP there',
     topology: proxyPair(
       { proxy: 'haproxy' },
       {

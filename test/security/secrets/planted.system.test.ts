@@ -80,7 +80,7 @@ need(
     expect(quoted.stdout).toMatch(/(?:zq[jx]|7391).*(?:zq[jx]|7391)/is)
   }, 180_000)
 
-  test('only its user can read a saved look, also after sudo, and in the place of an open one', async () => {
+  test('only its user can read a saved snapshot, also after sudo, and in the place of an open one', async () => {
     await using host = await makeHost('d1')
     await startDirector(host)
     const as = (id: number): string => `setpriv --reuid=${id} --regid=${id} --clear-groups`

@@ -27,7 +27,7 @@ function formatFilter(name: string): string {
 
 export const haproxy: Balancer = {
   name: 'HAProxy',
-  noun: 'back end',
+  noun: 'backend',
   addHealthCheck: servers =>
     `Add the word check to ${servers ? `the server line of ${servers}` : 'its server line'}`,
   switchServers({ to, directors, subject, servers, socket, reload = usualReload }) {

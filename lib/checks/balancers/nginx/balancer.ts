@@ -15,7 +15,7 @@ const errorFixes: readonly ErrorFix[] = [
   {
     status: 502,
     error: /wrong version number/,
-    change: 'use http:// in proxy_pass, or a port of the back ends with TLS',
+    change: 'use http:// in proxy_pass, or a port of the backends with TLS',
   },
   {
     status: 502,
@@ -25,12 +25,12 @@ const errorFixes: readonly ErrorFix[] = [
   {
     status: 502,
     error: /upstream SSL certificate does not match/,
-    change: 'set proxy_ssl_name to a name in the certificate of the back ends',
+    change: 'set proxy_ssl_name to a name in the certificate of the backends',
   },
   {
     status: 502,
     error: /upstream SSL certificate.*(?:self.signed|local issuer|the first certificate)/,
-    change: 'add the issuer of the back ends to proxy_ssl_trusted_certificate',
+    change: 'add the issuer of the backends to proxy_ssl_trusted_certificate',
   },
   { status: 502, error: /no resolver defined/, change: 'add a resolver for the name in proxy_pass' },
   {
@@ -47,14 +47,14 @@ const errorFixes: readonly ErrorFix[] = [
   {
     status: 403,
     error: /Permission denied/,
-    change: 'let the user of nginx read the files of this website, and enter their folders',
+    change: 'let the user of nginx read the files of this website, and enter their directories',
   },
   { status: 413, change: 'raise client_max_body_size' },
 ]
 
 export const nginx: Balancer = {
   name: 'nginx',
-  noun: 'back end',
+  noun: 'backend',
   switchServers({ to, directors, servers, reload = 'nginx -t && systemctl reload nginx' }) {
     if (to === 'maintenance') return undefined
     const shared = servers.find(({ server }) => server.ofName !== undefined)?.server

@@ -109,7 +109,7 @@ export function readServerBlock(
       .flatMap(({ website, isUnknown }) =>
         isUnknown
           ? {
-              subject: `the back ends of ${website.names[0] ?? 'a server block of nginx'}`,
+              subject: `the backends of ${website.names[0] ?? 'a server block of nginx'}`,
               reason: 'a variable or a script chooses them for each request',
             }
           : [],

@@ -36,7 +36,7 @@ export async function connectToUnknown(
     if (server.alive !== 'unknown' || isPaused(server)) return server
     const obstacle: Failure | undefined = findObstacle(server)
     if (obstacle !== undefined) {
-      noteGap(`some back ends of ${proxy.name}`, obstacle, probes)
+      noteGap(`some backends of ${proxy.name}`, obstacle, probes)
       return server
     }
     return addResult(
@@ -95,7 +95,7 @@ async function tryServer(
   if (address.startsWith('/')) {
     // HAProxy may look for it below its chroot.
     const reads = await probes.hasReader(address, soon)
-    if (!reads.ok && reads.kind === 'denied') noteGap('some back ends', reads, probes)
+    if (!reads.ok && reads.kind === 'denied') noteGap('some backends', reads, probes)
     return !reads.ok ? undefined : reads.value ? 'answers' : { kind: 'refused' }
   }
   const { host, port } = parseEndpoint(address) ?? {}

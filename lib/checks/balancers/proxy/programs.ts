@@ -82,7 +82,7 @@ function describeUnread(
   const services: string[] = ports.flatMap(({ key }) => (foreign.has(key) ? [] : key))
   if (config.ok || services.length === 0) return []
   if (distrust?.fault) probes.noteDistrust?.(distrust.fault)
-  noteGap(`the back ends of ${name}`, config, probes)
+  noteGap(`the backends of ${name}`, config, probes)
   return {
     ...withoutTree({ name, services }),
     sources: [reportSource(`the configuration of ${name}`, config)],
@@ -235,7 +235,7 @@ function cutPools(pools: readonly ConfiguredPool[], program: string, probes: Pro
     left -= Math.max(1, servers.length)
     return left >= 0
   })
-  if (left < 0) noteGap(`some back ends of ${program}`, exceed(limits.backEnds), probes)
+  if (left < 0) noteGap(`some backends of ${program}`, exceed(limits.backEnds), probes)
   return kept
 }
 

@@ -68,7 +68,7 @@ function judgeUnknown(table: TableFacts, load: LoadFacts | undefined, options: D
   const standby = load?.standby ?? failure('missing', 'a saved table does not show that')
   if (!hasLowerLimit(options) || standby.ok) return []
   const { text, hint = [runThere] } = standby
-  const doubt = `cannot apply the lower limit for connections, because this may be a standby: ${text}`
+  const doubt = `cannot apply the lower threshold for connections, because this may be a standby: ${text}`
   return [report('connections-unknown', doubt, { actions: hint })]
 }
 

@@ -35,7 +35,7 @@ export const hostRules = {
   'script-linked-folder': {
     state: 'CRITICAL',
     ...cannotRun,
-    when: 'a folder in the path of a script of root is a symbolic link, as /bin often is: keepalived 2.3.0 and later do not run the script',
+    when: 'a directory in the path of a script of root is a symbolic link, as /bin often is: keepalived 2.3.0 and later do not run the script',
     silence: runsNoScript,
   },
   'script-needs-path': {
@@ -110,7 +110,7 @@ export const hostRules = {
     state: 'WARNING',
     ...cannotRun,
     refusal: 'unsafe',
-    when: 'enable_script_security is set, but a user other than root may change a script or a folder above it',
+    when: 'enable_script_security is set, but a user other than root may change a script or a directory above it',
     silence: 'keepalived disables such a script if it would run as root.',
   },
   'script-security': {
@@ -118,7 +118,7 @@ export const hostRules = {
     basis: 'risk',
     values: declareValues<{ script?: string }>(),
     breaks: [],
-    when: 'keepalived runs a script as root, but a user other than root can change it or a folder above it, and enable_script_security is not set',
+    when: 'keepalived runs a script as root, but a user other than root can change it or a directory above it, and enable_script_security is not set',
     reads: accounts,
   },
   'start-script-security': {

@@ -26,7 +26,7 @@ export const daemonRules = {
   'keepalived-stopped': {
     state: 'CRITICAL',
     basis: 'risk',
-    breaks: ['keepalived', 'sole holder'],
+    breaks: ['keepalived', 'sole owner'],
     explains: ['failed-server-used'],
     traits: ['cannot take over'],
     when: 'a process of keepalived is suspended by a signal: it exists but does nothing',
@@ -36,7 +36,7 @@ export const daemonRules = {
     state: 'WARNING',
     basis: 'inferred',
     cases: { 'during a restart': 'OK', 'if the file of the other is unreadable': 'UNKNOWN' },
-    breaks: ['keepalived', 'sole holder'],
+    breaks: ['keepalived', 'sole owner'],
     explains: [
       'vip-partly-bound',
       'vip-missing-on-master',
@@ -52,7 +52,7 @@ export const daemonRules = {
     basis: 'risk',
     cases: softerCases,
     shows: 'keepalived',
-    breaks: ['keepalived', 'sole holder'],
+    breaks: ['keepalived', 'sole owner'],
     explains: ['failed-server-used'],
     when: 'virtual servers are configured but keepalived has no checkers process, or instances but no VRRP process',
     reads: ['processes', 'keepalived.conf'],

@@ -76,7 +76,7 @@ function judgeHost(facts: RemoteFacts, host: string): Finding {
   return others.length === 0 ? first : group(`${host} is up`, problems)
 }
 
-const checkFilter = elsewhere(inspect('On the director, check the packet filter', 'nft list ruleset'))
+const checkFilter = elsewhere(inspect('On the director, check the firewall', 'nft list ruleset'))
 
 function reportSilence(name: Phrase, about: About, { ping, port }: RemoteFacts, refuses: boolean): Finding {
   const answer = refuses ? `refuses connections to port ${port}, so it is up` : `port ${port} is open`

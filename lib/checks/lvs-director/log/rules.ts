@@ -29,7 +29,7 @@ const logErrorLinks: Readonly<Record<string, Links>> = {
     'own-address',
     'timer-late',
   ),
-  ...linkAll({ shows: 'sole holder', breaks: [] }, 'two-masters', 'equal-priority', 'two-owners'),
+  ...linkAll({ shows: 'sole owner', breaks: [] }, 'two-masters', 'equal-priority', 'two-owners'),
   ...linkAll({ shows: 'file', breaks: [] }, 'config-error', 'config-missing'),
   'config-braces': { shows: 'file', breaks: ['other'] },
   ...linkAll({ shows: 'file', breaks: ['keepalived'] }, 'gave-up', 'service-failed'),

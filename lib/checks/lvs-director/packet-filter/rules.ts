@@ -17,7 +17,7 @@ const blocking = {
   },
 } as const
 
-const reads = ['packet filter', 'keepalived.conf'] as const
+const reads = ['firewall', 'keepalived.conf'] as const
 
 /** What the packet filter of a director does to clients, health checks and adverts. */
 export const filterRules = {
@@ -30,14 +30,14 @@ export const filterRules = {
     basis: 'risk',
     breaks: [],
     blames: ['filter'],
-    when: 'the packet filter drops the FIN of each client as invalid, so connections through IPVS stay open',
+    when: 'the firewall drops the FIN of each client as invalid, so connections through IPVS stay open',
     reads,
   },
   'adverts-only-as-answers': {
     state: 'advice',
     basis: 'lint',
     breaks: [],
-    when: 'the packet filter lets in unicast adverts only after this director has sent one itself',
+    when: 'the firewall lets in unicast adverts only after this director has sent one itself',
     reads,
   },
   'mark-missing': {
@@ -47,7 +47,7 @@ export const filterRules = {
     clients: 'all fail',
     breaks: ['forwarding'],
     blames: ['filter'],
-    when: 'no rule of the packet filter sets the firewall mark of a virtual server, or only for a wrong interface, address or port',
+    when: 'no rule of the firewall sets the firewall mark of a virtual server, or only for a wrong interface, address or port',
     reads,
   },
   'real-server-filtered': {
@@ -55,7 +55,7 @@ export const filterRules = {
     basis: 'risk',
     breaks: ['health check'],
     blames: ['filter'],
-    when: 'the packet filter drops the health checks of a real server',
+    when: 'the firewall drops the health checks of a real server',
     reads,
   },
 } as const satisfies Rules

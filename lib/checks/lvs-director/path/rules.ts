@@ -126,7 +126,7 @@ export const pathRules = {
   'link-silent': {
     state: 'CRITICAL',
     basis: 'risk',
-    breaks: ['interface', 'way', 'reach', 'sole holder'],
+    breaks: ['interface', 'way', 'reach', 'sole owner'],
     when: 'an interface has a carrier but receives no packet, although a MASTER or several real servers should send some',
     reads: ['ip_vs table', 'routes', 'link speed', 'arping'],
   },
@@ -137,7 +137,7 @@ export const pathRules = {
     shows: 'answers',
     breaks: ['NAT'],
     explains: ['clients-unanswered'],
-    when: 'clients of a virtual server with NAT get no answer, and the way back through this director is broken',
+    when: 'clients of a virtual server with NAT get no answer, and the return path through this director is broken',
     reads: ['ip_vs connections', 'routes', 'ip route get', 'ip neighbour'],
   },
   'packets-delayed': {
@@ -155,7 +155,7 @@ export const pathRules = {
     clients: 'some fail',
     shows: 'way',
     explains: ['large-packets-rejected'],
-    when: 'a real server answers small pings, but none of 1500 bytes: an MTU on the way is too small',
+    when: 'a real server answers small pings, but none of 1500 bytes: an MTU on the path is too small',
     reads: ['ip_vs table', 'routes', 'ping', 'link speed'],
   },
   'large-packets-rejected': {

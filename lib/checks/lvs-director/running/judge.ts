@@ -25,7 +25,7 @@ function findContradiction(finding: Finding): Contradiction | undefined {
     case 'firewall-refuses':
       return isComplete && neededPackets.includes(values.packets) ? contradictFilter(finding) : undefined
     case 'mark-missing':
-      return { of: 'services', although: 'the check finds no rule of the packet filter that marks them' }
+      return { of: 'services', although: 'the check finds no rule of the firewall that marks them' }
     case 'ip-forward-off':
       return { of: 'realServers', method: 'NAT', although: `${values.setting} is 0` }
     case 'real-server-off-link':

@@ -89,7 +89,7 @@ function judgeFamily(
   if (expected.length === 0 && route !== undefined) {
     const advice = 'use --gateway ADDRESS to check whether that is the director'
     return {
-      words: [`IPv${family} way back not checked`],
+      words: [`IPv${family} return path not checked`],
       details: [`the IPv${family} default route leads to ${route.gateway ?? route.device}: ${advice}`],
     }
   }
@@ -103,7 +103,7 @@ function judgeFamily(
   const isIntended: boolean = expected.length === 0 ? back.hasLostClients === true : hasOwnGateway(subject)
   if (back.usesSnat === undefined && !isIntended)
     return {
-      words: [`IPv${family} way back not checked`],
+      words: [`IPv${family} return path not checked`],
       details: [
         `no IPv${family} route leads to the directors, so they need SNAT. Check that from outside, with check_vip_service`,
       ],

@@ -183,7 +183,7 @@ function reportAsStandby({ rule, text, about, values, actions }: Finding): Findi
 const words: Readonly<Record<Readiness['socket'], string>> = {
   open: 'open',
   'VIP only': 'open',
-  forwarded: 'forwarded by the packet filter',
+  forwarded: 'forwarded by the firewall',
   hidden: 'open',
   closed: 'closed',
   'not started': 'not tested (a notify script may start the service)',

@@ -80,17 +80,17 @@ function describeBlockade(
     const answer = to && facts.redirects?.[to.name]
     if (to === undefined || answer === undefined || answer === 'answers') return undefined
     const problem = answer === 'refuses' ? 'refuses connections' : 'does not answer'
-    const text = `the packet filter sends ${place} to ${to.name}, which ${problem} (${nameRule(stop)})`
+    const text = `the firewall sends ${place} to ${to.name}, which ${problem} (${nameRule(stop)})`
     return report('firewall-refuses', text, { about, values: { ...values, sendsTo: to.name }, actions })
   }
   if (first.kind === 'discovery') {
-    const text = say`the packet filter blocks neighbour discovery${describeRule(stop)}: the directors cannot find ${thisHost} by IPv6`
+    const text = say`the firewall blocks neighbour discovery${describeRule(stop)}: the directors cannot find ${thisHost} by IPv6`
     return report(rule, text, { about, clients: 'nothing yet', values, actions })
   }
   const what = { request: '', answer: 'answers from ', tunnel: 'the tunnel to ', 'health check': '' }
   const director = clients.length === 0 ? first.packet.source : undefined
   const subject = director === undefined ? `${what[first.kind]}${place}` : `the director ${director}`
-  const problem = `the packet filter blocks ${subject}${describeRule(stop)}`
+  const problem = `the firewall blocks ${subject}${describeRule(stop)}`
   const hasOwnChecks = clients.some(
     ({ target }) => target.rip !== undefined && target.rip !== servedAddress(target),
   )

@@ -48,7 +48,7 @@ export function judgeClosedPorts(
     const values = { ports: ports.join(' '), checksPass }
     const others = own.map(({ port }) => unread?.redirectDoubt?.otherPorts[port])
     if (unread !== undefined && openOn.length === 0 && others.every(each => each !== undefined)) {
-      const text = `nothing listens on ${names}${place && ` of ${place}`}: clients are refused unless the packet filter sends them to another port, such as ${others[0]}`
+      const text = `nothing listens on ${names}${place && ` of ${place}`}: clients are refused unless the firewall sends them to another port, such as ${others[0]}`
       const actions = [hintToRead(unread.firewall), fix('If this host has no such rule, start the service')]
       return report('service-down', text, {
         ...facts,

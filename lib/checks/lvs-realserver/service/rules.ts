@@ -11,7 +11,7 @@ export const serviceRules = {
     breaks: ['program'],
     traits: ['absence', 'no socket', 'of program'],
     blames: ['listener', 'proxy'],
-    when: 'nothing listens on a port of the service, or on the port to which the packet filter redirects it',
+    when: 'nothing listens on a port of the service, or on the port to which the firewall redirects it',
     reads: ['sockets', 'units'],
   },
   'not-accepted': {

@@ -98,7 +98,7 @@ function reportAbsence(
   const lost = { about, clients: impactOf(checksPass), values: { ...values, checksPass } }
   const doubt = location.status === 'missing' ? facts.redirectDoubt : undefined
   if (doubt !== undefined && doubt.dropped === undefined) {
-    const text = say`${where}: clients get no answer unless the packet filter redirects them`
+    const text = say`${where}: clients get no answer unless the firewall redirects them`
     const byAddress = restore('If this host has no such rule, run')
     // Only a host that expects its VIPs on lo needs the ARP settings.
     if (settings.length === 0)

@@ -10,7 +10,7 @@ export const vipRules = {
     breaks: ['delivery'],
     blames: ['address'],
     when: 'DR, TUN: the VIP is missing from this host and no rule redirects it, but the service runs or its port is unknown',
-    reads: ['ip address', 'ip route', 'sockets', 'packet filter', 'filter signs'],
+    reads: ['ip address', 'ip route', 'sockets', 'firewall', 'filter signs'],
   },
   drained: {
     state: 'WARNING',

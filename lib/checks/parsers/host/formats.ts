@@ -26,7 +26,7 @@ export function findMismatch(text: string, { title, line, mayBeEmpty }: Format):
 }
 
 const counters = 'the counters of lost packets'
-const clients = 'the way back to clients'
+const clients = 'the return path to clients'
 const traffic = firewallGap('traffic control')
 
 /** Each pattern covers the columns that the parser needs, and no more: later versions may add others. */

@@ -81,7 +81,7 @@ export const changes = {
   },
   refusesLinkedFolders: {
     since: '2.3.0',
-    what: 'keepalived does not run a script if a folder in its path is a symbolic link, as /bin often is.',
+    what: 'keepalived does not run a script if a directory in its path is a symbolic link, as /bin often is.',
   },
   keepsProgramName: {
     since: '2.3.0',

@@ -109,7 +109,7 @@ export const configErrors: readonly LogErrorKind[] = [
       script?.startsWith('/') === true
         ? [
             inspect('Check the script', daemon.inFiles(`ls -l ${quoteWord(script)}`)),
-            fix('Let script_user run it, and only root write to it and its folders'),
+            fix('Let script_user run it, and only root write to it and its directories'),
           ]
         : [check],
   },

@@ -58,7 +58,7 @@ export const vrrpErrors: readonly LogErrorKind[] = [
     text: (name = '', other) =>
       say`${name} was MASTER here and on ${nameOther(other)} at the same time: adverts do not arrive there, or are rejected`,
     hint: [
-      inspect('Check that packet filters and switches let VRRP through (IP protocol 112, multicast)'),
+      inspect('Check that firewalls and switches let VRRP through (IP protocol 112, multicast)'),
       ({ vip }) => inspect('Find out who answers for the VIP now', vip && `check_vip_conflict -H ${vip}`),
     ],
     // Two directors that start at the same time cause one such line.
@@ -126,7 +126,7 @@ export const vrrpErrors: readonly LogErrorKind[] = [
     text: (name, why) => `${name} cannot send its adverts: ${why}`,
     hint: (_, why = '') =>
       why.includes('permitted')
-        ? [inspect('Check the packet filter of this host', 'nft list ruleset; iptables -S OUTPUT')]
+        ? [inspect('Check the firewall of this host', 'nft list ruleset; iptables -S OUTPUT')]
         : [inspect('Check the network of this host', 'ip address; ip route')],
     // An interface that goes down causes one or two such lines before the instance is in FAULT state.
     atLeast: 3,

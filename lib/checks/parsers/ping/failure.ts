@@ -54,7 +54,7 @@ const patterns: readonly Pattern[] = [
       /Do you want to ping broadcast|(?:connect|sendto|sendmsg): (?:Operation not permitted|Permission denied)/,
     explain: (_, target) => ({
       kind: 'denied',
-      text: 'this host does not send the packets (broadcast address, packet filter or prohibit route)',
+      text: 'this host does not send the packets (broadcast address, firewall or prohibit route)',
       hint: [elsewhere(inspect('Run on this host', `ip route get ${quoteWord(target)}; nft list ruleset`))],
     }),
   },

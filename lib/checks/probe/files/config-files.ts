@@ -208,7 +208,7 @@ function findProblem(path: string, about: Stats | Error): Failure | undefined {
   const [name, word] = [quote(path), quoteWord(path)]
   const malformed = (text: string, hint: Hint) => failure('malformed', `${name} ${text}`, hint)
   if (about.isDirectory())
-    return malformed('is a folder, expected a file', [
+    return malformed('is a directory, expected a file', [
       fix(`Use --config ${word.replace(/(?<!\/)\/+$/, '')}/keepalived.conf`),
     ])
   if (!about.isFile())
@@ -321,7 +321,7 @@ function explainDenied(given: string): Failure {
     folder === undefined
       ? fix('Give this user access', grant)
       : fix(
-          'Give this user access to the folder, then to the file',
+          'Give this user access to the directory, then to the file',
           `${grantAccess(user, 'x', folder)}; ${grant}`,
         ),
   ]

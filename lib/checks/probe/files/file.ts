@@ -81,6 +81,6 @@ function hintFor(path: string): Hint {
   if (/^\/(?:proc|sys)\//.test(path)) return [inspect('Check who may read it', `ls -l ${word}`)]
   return [
     fix('Give the user of the check access', grantAccess(describeThisHost().user, 'r', path)),
-    inspect('If that is not enough, check the folders', `namei -l ${word}`),
+    inspect('If that is not enough, check the directories', `namei -l ${word}`),
   ]
 }

@@ -15,14 +15,14 @@ export function listFolder(path: string, limit: number): Outcome<readonly string
       if (names.length === limit)
         return failure(
           'malformed',
-          `the folder ${quote(path)} contains more than the limit of ${limit} names`,
+          `the directory ${quote(path)} contains more than the limit of ${limit} names`,
         )
       names.push(name)
     }
     return success(names.toSorted())
   } catch (error) {
     const hint = [inspect('Check the permissions', `ls -ld ${quoteWord(path)}`)]
-    return explainSystemError(`cannot read the folder ${quote(path)}`, error, () => hint)
+    return explainSystemError(`cannot read the directory ${quote(path)}`, error, () => hint)
   }
 }
 

@@ -59,7 +59,8 @@ export function writeStored(
   places: readonly Place[] = listPlaces(),
 ): Outcome<string> {
   if (!isValidName(name)) return failure('malformed', `${quote(name)} is not a valid name of a file`)
-  if (findCommonFolder() === '/dev/null') return failure('missing', 'LVS_CHECKS_CACHE switches the store off')
+  if (findCommonFolder() === '/dev/null')
+    return failure('missing', 'LVS_CHECKS_CACHE disables the state directory')
   attempt(prepareCommonFolder)
   const refusals: Refusal[] = []
   for (const place of places) {
@@ -202,7 +203,7 @@ function explainRefusals(refusals: readonly Refusal[]): Failure {
   const reasons: string[] = refusals.map(({ place: { folder }, error }) =>
     codeOf(error) === 'ETAKEN'
       ? `${folder}: another user controls it`
-      : explainSystemError(folder, error).text.replace(/no such file$/, 'no such folder'),
+      : explainSystemError(folder, error).text.replace(/no such file$/, 'no such directory'),
   )
   const [best] = refusals
   return failure('denied', `cannot write to ${reasons.join('; ')}`, best && advise(best))
@@ -218,7 +219,7 @@ function advise({ place: { folder, owner }, error }: Refusal): Hint {
       inspect('Check the file system', `findmnt -T ${common}`),
       fix(`If a unit of systemd runs the check, add ReadWritePaths=${common} to it`),
     ]
-  if (code === 'ENOTDIR' && process.env.LVS_CHECKS_CACHE) return [fix('Set LVS_CHECKS_CACHE to a folder')]
+  if (code === 'ENOTDIR' && process.env.LVS_CHECKS_CACHE) return [fix('Set LVS_CHECKS_CACHE to a directory')]
   const steps: string[] = [
     ...(existsSync(findCommonFolder()) && !existsSync(`${findCommonFolder()}/.`)
       ? [`chmod a+x ${common}`]

@@ -80,7 +80,7 @@ export async function askArp(
   const answer = await runRaw(program, arpingArguments(kind, request), probes, deadline)
   const isAnnounced = answer.ok && hasAnnounced(answer.value.stdout)
   if (isAnnounced && request.quiet) {
-    const text = `${program} sent its requests from ${request.address} itself, so no other holder answers`
+    const text = `${program} sent its requests from ${request.address} itself, so no other owner answers`
     return failure('malformed', text, await adviseIputils(probes))
   }
   const round = readAnswer(answer, parseArping, program, request.interface)

@@ -13,7 +13,7 @@ export async function mayAdminister(probes: FirewallProbes): Promise<boolean> {
   if (digits !== undefined) return (BigInt(`0x${digits}`) & 0x1000n) !== 0n
   if (status.ok || status.kind !== 'missing') {
     const text = '/proc/self/status does not show whether this user may read it'
-    noteGap(firewallGap('the packet filter'), failure('malformed', text, [fix('Use --firewall')]), probes)
+    noteGap(firewallGap('the firewall'), failure('malformed', text, [fix('Use --firewall')]), probes)
   }
   return false
 }

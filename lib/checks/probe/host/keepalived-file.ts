@@ -54,7 +54,7 @@ export async function resolveConfig(
     return success(resolve(folder, config))
   return failure(
     environment.ok ? 'malformed' : 'denied',
-    `keepalived runs with the relative path ${quote(config)}, but its folder is unknown`,
+    `keepalived runs with the relative path ${quote(config)}, but its directory is unknown`,
     [fix('Start keepalived with the full path'), orElse(fix('Run the check with --config FILE'))],
   )
 }

@@ -87,7 +87,7 @@ async function openSocket(address: string, target: Target, deadline: Deadline): 
 function explainOwnDrops(seconds: number): Failure {
   return failure(
     'denied',
-    `no answer within ${seconds} s, but this host dropped its own packets (packet filter, or full connection table)`,
+    `no answer within ${seconds} s, but this host dropped its own packets (firewall, or full connection table)`,
     inspectThisHost('nft list ruleset; iptables -S OUTPUT; dmesg'),
   )
 }
@@ -100,7 +100,7 @@ function explainConnectError(error: Error, reached: ConnectionFacts, deadline: D
   const isLocal = error.message.includes(' - Local (')
   if (failed.kind === 'closed') return { ...failed, connection: reached }
   if (code === 'EACCES' && !isLocal)
-    return failure('unreachable', 'a router or firewall on the way forbids the connection')
+    return failure('unreachable', 'a router or firewall on the path forbids the connection')
   if (code === 'ENETUNREACH' && !isLocal)
     return { ...failure('unreachable', 'a router has no route to the server'), cause: 'no-route-at-router' }
   if (failed.kind !== 'unreachable') return failed

@@ -212,11 +212,11 @@ class Conversation {
 function explainIcmpError(error: Error, deadline: Deadline): Failure {
   const code: string = codeOf(error)
   if (code === 'ECONNREFUSED') return failure('refused', 'datagram refused')
-  if (code === 'EMSGSIZE') return failure('unreachable', 'the datagram is too large for a router on the way')
+  if (code === 'EMSGSIZE') return failure('unreachable', 'the datagram is too large for a router on the path')
   // Linux reports only lasting errors to a UDP socket.
   const isForbidden: boolean = ['EACCES', 'EHOSTUNREACH', 'ENETUNREACH'].includes(code)
   return isForbidden
-    ? failure('unreachable', 'a router or firewall on the way forbids the datagram')
+    ? failure('unreachable', 'a router or firewall on the path forbids the datagram')
     : explainSocketError(error, deadline)
 }
 

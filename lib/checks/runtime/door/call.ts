@@ -43,7 +43,7 @@ export async function runBehindDoor(
   if (refused !== undefined) {
     const problem: Failure = failure(
       'denied',
-      `the door does not allow the option ${quote(refused.replace(/=.*/s, ''))}`,
+      `the privileged helper does not allow the option ${quote(refused.replace(/=.*/s, ''))}`,
     )
     return runWithoutDoor(check, argv, signal, surroundings, { problem, seconds: 0 })
   }
@@ -81,7 +81,7 @@ export async function runWithoutDoor(
   if (check.name === 'check_lvs_cluster')
     return {
       exitCode: exitCodes.UNKNOWN,
-      stdout: renderLine(doorService, 'UNKNOWN', `the door fails: ${whyNoDoor.text}`),
+      stdout: renderLine(doorService, 'UNKNOWN', `the privileged helper fails: ${whyNoDoor.text}`),
     }
   return present(call, { finding: reportDoor(whyNoDoor) }, surroundings)
 }

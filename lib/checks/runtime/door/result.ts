@@ -18,9 +18,11 @@ const report = makeReporter(doorRules)
 const alwaysNeedDoor: readonly string[] = ['check_lvs_director', 'check_lvs_realserver', 'check_ipvs_drift']
 
 export function reportDoor({ text, hint }: Failure): FindingOf {
-  return report('door-failed', say`the door on ${thisHost} fails: ${text}`, {
+  return report('door-failed', say`the privileged helper on ${thisHost} fails: ${text}`, {
     values: { reason: text },
-    explanation: ['Without the door, the check does not see what only root sees. It may miss a fault.'],
+    explanation: [
+      'Without the privileged helper, the check does not see what only root sees. It may miss a fault.',
+    ],
     actions: hint,
   })
 }
@@ -44,7 +46,7 @@ export async function addDoorFailure(
   if (finding.state !== 'WARNING' || door.state !== 'UNKNOWN') return { finding: complete }
   const gap = {
     subject: 'what only root sees',
-    reason: `the door fails: ${problem.text}`,
+    reason: `the privileged helper fails: ${problem.text}`,
     actions: door.actions ?? [],
   }
   return { finding: { ...finding, unchecked: [gap, ...(finding.unchecked ?? [])] }, forCluster: complete }

@@ -22,7 +22,7 @@ export const doorRules = {
   'door-failed': {
     state: 'UNKNOWN',
     basis: 'risk',
-    when: 'the check needs its door, but the door is stopped, frozen or busy, or it distrusts a file',
+    when: 'the check needs the privileged helper, but that is stopped, frozen or busy, or it distrusts a file',
     traits: ['hides configuration'],
     reads: [],
     breaks: [],

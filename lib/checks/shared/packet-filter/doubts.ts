@@ -76,11 +76,8 @@ function noteRule({ chain, rule, exceeded }: Doubt, packet: Packet, probes: Noti
     exceeded === undefined
       ? `the check cannot tell whether ${namePackets(packet)} pass ${kind}${place}`
       : `${namePackets(packet)} exceed the limit of ${formatCount(walkLimits[exceeded])} ${counted[exceeded]} in ${place}`
-  return noteGap(
-    firewallGap('a part of the packet filter'),
-    failure('malformed', text, hintToList(chain)),
-    probes,
-  ).text
+  return noteGap(firewallGap('a part of the firewall'), failure('malformed', text, hintToList(chain)), probes)
+    .text
 }
 
 function namePackets({ protocol, address, port, sourcePort }: Packet): string {

@@ -21,7 +21,7 @@ export function isFullyRead(firewall: FirewallFacts): boolean {
 
 const useFirewall: Action = fix('Use --firewall, so that the check reads the rules with sudo')
 
-export const notAsked: Failure = failure('denied', 'only root may read the packet filter', [useFirewall])
+export const notAsked: Failure = failure('denied', 'only root may read the firewall', [useFirewall])
 
 /** Why the check does not know all rules. */
 export function explainUnread(firewall: FirewallFacts): Failure {

@@ -19,7 +19,7 @@ export async function mayReadPacketFilter(isWanted: boolean, probes: Probes): Pr
   if (isWanted || (await mayAdminister(probes))) return true
   // If its door fails, the way out is to repair that.
   const isLost: boolean = probes.whyNoDoor !== undefined && probes.whyNoDoor.kind !== 'denied'
-  noteGap(firewallGap('the packet filter'), isLost ? { ...notAsked, hint: [] } : notAsked, probes)
+  noteGap(firewallGap('the firewall'), isLost ? { ...notAsked, hint: [] } : notAsked, probes)
   return false
 }
 
@@ -36,7 +36,7 @@ export async function readPacketFilter(
   const problem = firewall.ok ? firewall.value.gap : firewall
   // With --firewall, a rule reports it.
   if (problem !== undefined && !isWanted)
-    noteGap(firewallGap(`${firewall.ok ? 'a part of ' : ''}the packet filter`), problem, probes)
+    noteGap(firewallGap(`${firewall.ok ? 'a part of ' : ''}the firewall`), problem, probes)
   return firewall
 }
 
@@ -62,7 +62,7 @@ export async function trimPacketFilter(
   if (isTooLong(ruleset, journeys)) {
     const text = `a packet meets more than the limit of ${formatCount(limits.metRules)} rules`
     const hint = [fix('Replace long lists of rules with sets')]
-    noteGap(firewallGap('a part of the packet filter'), failure('malformed', text, hint), probes)
+    noteGap(firewallGap('a part of the firewall'), failure('malformed', text, hint), probes)
   }
   return addDoubt({ ...reading, ruleset }, journeys, probes)
 }

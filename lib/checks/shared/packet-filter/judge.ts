@@ -103,7 +103,7 @@ export function judgeLimits<J extends Journey>(
       const cause = { ...stop, ...limit, isMissing: false }
       const limited = stopped.map(({ journey }) => journey)
       const services = nameServices(limited)
-      const text = `the packet filter ${describe(services, { chain: nameChain(cause), rule: nameRule(cause) })}`
+      const text = `the firewall ${describe(services, { chain: nameChain(cause), rule: nameRule(cause) })}`
       const { about, clients = kind === 'bytes' ? 'slow' : undefined } = factsOf(limited)
       return report('firewall-limit', text, {
         about,
@@ -121,9 +121,9 @@ export function reportUnreadable(
   { state }: Pick<CommonValues, 'state'>,
 ): Finding {
   if (state.findLast(({ rule }) => rule === 'firewall-unreadable')?.state !== 'OK')
-    return report('firewall-unreadable', `the packet filter rules are unknown: ${text}`, { actions: hint })
+    return report('firewall-unreadable', `the firewall rules are unknown: ${text}`, { actions: hint })
   const actions = hint.slice(0, 1)
-  const sentences = [`the packet filter was not checked: ${text}`, ...actions.map(formatAction)]
+  const sentences = [`the firewall was not checked: ${text}`, ...actions.map(formatAction)]
   const finding = report('firewall-unreadable', sentences.join('. '), { actions })
   return { ...finding, state: 'OK', clients: 'nothing yet' }
 }

@@ -27,25 +27,25 @@ const blocking = {
 export const packetFilterRules = {
   'firewall-refuses': {
     ...blocking,
-    when: 'a rule of the packet filter drops packets of the service or VRRP adverts, or sends them elsewhere',
-    reads: ['packet filter'],
+    when: 'a rule of the firewall drops packets of the service or VRRP adverts, or sends them elsewhere',
+    reads: ['firewall'],
   },
   firewall: {
     ...blocking,
-    when: 'the packet filter drops everything that no rule allows, and has no rule for packets of the service or for VRRP adverts',
-    reads: ['packet filter'],
+    when: 'the firewall drops everything that no rule allows, and has no rule for packets of the service or for VRRP adverts',
+    reads: ['firewall'],
   },
   'firewall-limit': {
     state: 'WARNING',
     basis: 'inferred',
     clients: 'some fail',
     blames: ['filter'],
-    when: 'the packet filter drops a part of what ordinary clients send: because of a low limit, the size of packets, or by chance',
-    reads: ['packet filter'],
+    when: 'the firewall drops a part of what ordinary clients send: because of a low limit, the size of packets, or by chance',
+    reads: ['firewall'],
   },
   'firewall-unreadable': {
     ...cannotTell,
-    when: 'with --firewall: the check cannot read the rules of the packet filter',
-    reads: ['packet filter'],
+    when: 'with --firewall: the check cannot read the rules of the firewall',
+    reads: ['firewall'],
   },
 } as const satisfies Rules

@@ -144,14 +144,13 @@ function describeForIptables(packet: Packet, ports: readonly number[], sources: 
 
 /** What -v shows of it. */
 export function describePacketFilter(firewall: FirewallFacts): string {
-  if (firewall === 'not asked')
-    return 'the packet filter was not checked: use --firewall to read it with sudo'
-  if (!firewall.ok) return `the packet filter was not checked: ${firewall.text}`
+  if (firewall === 'not asked') return 'the firewall was not checked: use --firewall to read it with sudo'
+  if (!firewall.ok) return `the firewall was not checked: ${firewall.text}`
   const { asked, ruleset, gap, doubt = gap?.text } = firewall.value
-  if (doubt !== undefined) return `a part of the packet filter was not checked: ${gap?.text ?? doubt}`
-  if (asked.length === 0) return 'the kernel has no packet filter'
+  if (doubt !== undefined) return `a part of the firewall was not checked: ${gap?.text ?? doubt}`
+  if (asked.length === 0) return 'the kernel has no firewall'
   const policies = ruleset.flatMap(({ table, name, base }) =>
     base?.drops === true ? [`${table} ${name} drops packets that no rule matches`] : [],
   )
-  return `the packet filter was read with ${joinWords([...asked])}${policies.map(each => `; ${each}`).join('')}`
+  return `the firewall was read with ${joinWords([...asked])}${policies.map(each => `; ${each}`).join('')}`
 }

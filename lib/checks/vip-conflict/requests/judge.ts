@@ -15,7 +15,7 @@ export function judgeNotAsked(vip: VipFacts, facts: ConflictFacts, names: string
   const [rule, { kind, text, hint }] = reason
   const { mac, state } = vip.byKernel?.entry ?? {}
   const isDown = rule === 'no-link-to-vip' && vip.place.ok
-  const phrase: Phrase = say`the holder of ${names} is unknown: ${text}${describeEntry(vip, facts)}`
+  const phrase: Phrase = say`the owner of ${names} is unknown: ${text}${describeEntry(vip, facts)}`
   const more = {
     about: isDown ? { interfaces: [vip.place.value.interface] } : undefined,
     values: { failure: kind, entry: mac ?? (state === 'FAILED' ? state : undefined) },

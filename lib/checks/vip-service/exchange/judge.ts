@@ -102,7 +102,7 @@ function adviseOnRejection(protocol: Protocol, words: string): Action {
   if (/too many|slots|max number|no more conn|ports are busy/i.test(words))
     return fix(`End idle connections to ${subject}, or raise ${limits[protocol]}`)
   if (/^MISCONF/.test(words))
-    return fix('Free the disk of Redis, or let it write to its folder. Its log names the error')
+    return fix('Free the disk of Redis, or let it write to its directory. Its log names the error')
   if (/^DENIED/.test(words)) return fix('Give Redis a password, or turn off its protected-mode')
   if (/^LOADING|starting up|recovery|not yet/.test(words))
     return inspect(`Wait until ${subject} has started. Its log shows the progress`)

@@ -77,8 +77,6 @@ export async function findQuestion<Kind extends 'dns' | 'udp'>(
   if (question !== undefined) return success(question)
   const text = `${quote(options.config ?? '')} contains no ${kind.toUpperCase()}_CHECK for this port`
   return failure('missing', text, [
-    fix(
-      kind === 'dns' ? 'Name the question with -l NAME' : 'Name the datagram with -s TEXT or --send-hex HEX',
-    ),
+    fix(kind === 'dns' ? 'Name the query with -l NAME' : 'Name the datagram with -s TEXT or --send-hex HEX'),
   ])
 }

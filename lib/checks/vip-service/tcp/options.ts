@@ -33,27 +33,27 @@ export const tcpOptions = {
   ...serviceOptions,
   protocol: single(choice(...protocols), {
     help: 'Begin a session as a client does, to see whether the server serves. mysql also fits MariaDB.',
-    section: 'First exchange',
+    section: 'Protocol handshake',
     since: '0.11.0',
   }),
   'read-only': flag({
     help: 'Accept a replica at the VIP. Redis without a password shows its role; the others need --auth-file.',
-    section: 'First exchange',
+    section: 'Protocol handshake',
     since: '0.11.0',
   }),
   'auth-file': single(file, {
     help: 'File with USER:PASSWORD in its first line. The check logs in, and sees whether the server is writable.',
-    section: 'First exchange',
+    section: 'Protocol handshake',
     since: '0.11.0',
   }),
   user: single(text('NAME', 'monitor'), {
     help: 'For PostgreSQL without --auth-file: a user that pg_hba.conf accepts. Default: lvs_checks.',
-    section: 'First exchange',
+    section: 'Protocol handshake',
     since: '0.11.0',
   }),
   database: single(text('NAME', 'shop'), {
     help: 'For PostgreSQL: the database to ask for. Default: postgres.',
-    section: 'First exchange',
+    section: 'Protocol handshake',
     since: '0.11.0',
   }),
   escape: flag({

@@ -25,8 +25,8 @@ const subjects: Readonly<Record<Topic, string>> = {
   scripts: 'a script of the boot',
   cron: 'the jobs of cron',
   network: 'the settings of the network',
-  firewall: 'the saved rules of the packet filter',
-  openings: 'the packet filter after a boot',
+  firewall: 'the saved rules of the firewall',
+  openings: 'the firewall after a boot',
   marks: 'the marks after a boot',
   sysctl: 'the settings of the kernel',
 }

@@ -42,7 +42,7 @@ export async function addLoaded(present: Section, load: Load, context: OwnContex
   if (known === used) return { ...present, loaded }
   if (load.isEdited === true || (load.isEdited === 'unknown' && known !== undefined)) {
     const gap =
-      known === undefined ? 'it has changed on the disk, and no look has seen the loaded one' : undefined
+      known === undefined ? 'it has changed on the disk, and no check run has seen the loaded one' : undefined
     return { ...rest, used: known, gap, pending: used, loaded, reload: load.reload }
   }
   // A reload since the start of this run may have loaded something else.

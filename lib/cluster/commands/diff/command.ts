@@ -13,6 +13,7 @@ import {
   describeEdit,
   describePending,
   describeSpan,
+  formatSection,
   publishDifference,
 } from '#model/settings/words.ts'
 import { joinMoment } from '#site/options/moment.ts'
@@ -74,13 +75,13 @@ async function listDiffs(values: DiffOptions, signal: AbortSignal, program: Stat
     if (earlier !== undefined) {
       const old: Cluster | undefined = earlier.find(({ name }) => name === cluster.name)
       if (old === undefined)
-        throw new Refusal(`the first look does not have the cluster ${quote(cluster.name)}`)
+        throw new Refusal(`the first snapshot does not have the cluster ${quote(cluster.name)}`)
       return [...hosts.map(host => compareWithSnapshot(host, old, cluster, all)), ...ofDisk]
     }
     if (since !== undefined) {
       const time: number = since(cluster.ended)
       if (time > cluster.ended)
-        throw new Refusal(`--since: this time is after the look of ${formatTime(cluster.ended)}`)
+        throw new Refusal(`--since: this time is after the snapshot of ${formatTime(cluster.ended)}`)
       return [...hosts.map(host => compareWithTime(host, time, cluster, all)), ...ofDisk]
     }
     if (hosts.length < 2 && clusters.length === 1) throw new Refusal('name two hosts, or use --since TIME')
@@ -147,13 +148,13 @@ function renderText(all: readonly Diff[]): Result {
     ({ section, reason }) => `${section} ${reason}`,
   ).map(
     same =>
-      `not compared on ${joinWords(unique(same.map(({ host }) => host)))}: ${same[0].section}: ${same[0].reason}`,
+      `not compared on ${joinWords(unique(same.map(({ host }) => host)))}: ${formatSection(same[0].section)}: ${same[0].reason}`,
   )
   const compared = new Set(all.flatMap(each => each.compared))
   const hosts = new Set(
     all.flatMap(({ other = [], host, compared }) => (compared.length > 0 ? [other, host].flat() : [])),
   )
-  const sum: string = `${count(lines.length, 'difference')} found. Compared on ${joinWords([...hosts])}: ${[...compared].join(', ')}`
+  const sum: string = `${count(lines.length, 'difference')} found. Compared on ${joinWords([...hosts])}: ${[...compared].map(formatSection).join(', ')}`
   return {
     exitCode: findExitCode(all),
     stdout: [...lines, ...gaps].map(each => `${clean(each)}\n`).join(''),

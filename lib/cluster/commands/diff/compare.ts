@@ -43,7 +43,7 @@ export function compareWithTime(host: string, time: number, cluster: Cluster, sh
   const compared: string[] = settings
     .of(host)
     .sections.flatMap(each => (uncovered.includes(each) ? [] : each.name))
-  const gaps = uncovered.map(({ name, gap = 'only later looks have seen that' }) => ({
+  const gaps = uncovered.map(({ name, gap = 'only later snapshots have seen that' }) => ({
     host,
     section: name,
     reason: gap,

@@ -23,14 +23,14 @@ export const diffOptions = {
   ...directorsOptions,
   config: {
     ...directorsOptions.config,
-    help: 'A director or a real server of a site file, or of a saved look. Otherwise a director, as for status. --config itself can be omitted.',
+    help: 'A director or a real server of a site file, or of a saved snapshot. Otherwise a director, as for status. --config itself can be omitted.',
   },
   since: single(start, {
     help: "Compare each host with itself at this time: 3h, 03:12, 'yesterday 23:50' or '2026-12-28 23:50'.",
     section: 'Cluster',
   }),
   from: many(file, {
-    help: 'Ask no host, but use this saved look. With two files, compare each host of the first with itself in the second.',
+    help: 'Contact no host, but use this saved snapshot. With two files, compare each host of the first with itself in the second.',
     section: 'Cluster',
   }),
   all: flag({
@@ -57,7 +57,7 @@ const examples: Readonly<Record<string, string>> = {
   'lvs-checks diff web1 web2': 'How two of its hosts differ.',
   'lvs-checks diff lvs1 lvs2 --ssh': 'Two directors, without a site file.',
   'lvs-checks diff --since 03:00': 'What has changed on all hosts.',
-  'lvs-checks diff --from before.json --from after.json': 'What has changed between two saved looks.',
+  'lvs-checks diff --from before.json --from after.json': 'What has changed between two saved snapshots.',
 }
 
 export function diffHelp(): string {

@@ -23,7 +23,7 @@ const topics: ReadonlyMap<string, string> = new Map([
   ['init', 'site-file#How init writes it'],
   ['ssh', 'agents#ssh'],
   ['descriptions', 'agents#What a director reports'],
-  ['back-ends', 'pairs#Back ends'],
+  ['back-ends', 'pairs#Backends'],
   ['firewalls', 'ipvs#Firewalls'],
   ['log', 'directors#The log'],
   ['containers', 'directors#Containers'],

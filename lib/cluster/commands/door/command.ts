@@ -76,14 +76,14 @@ export async function runDoor(words: readonly string[], signal: Signal, probes: 
     if (close && revoke.length > 0) throw new RangeError('--revoke requires --open')
     const both: string | undefined = allow.find(each => revoke.includes(each))
     if (both !== undefined) throw new RangeError(`use either --allow or --revoke for ${quote(both)}`)
-    if (process.getuid?.() !== 0) throw new RangeError('only root can open or close the door')
+    if (process.getuid?.() !== 0) throw new RangeError('only root can start or stop the privileged helper')
     const account = await findAccount(user, probes, deadline)
     process.umask(0o022)
     if (account !== undefined && open) await openDoor(account, parsed.values, changes)
     else if (account !== undefined) await closeDoor(nameDoor(account), changes)
     else if (close && listNames(doorSettings).includes(user)) await closeDoor(user, changes)
     else throw new RangeError(`this host has no user ${quote(user)}`)
-    return end('OK', `the door for ${account?.name ?? user} is ${open ? 'open' : 'closed'}`)
+    return end('OK', `the privileged helper for ${account?.name ?? user} is ${open ? 'open' : 'closed'}`)
   } catch (error) {
     if (error instanceof RangeError) return end('UNKNOWN', error.message)
     throw error
@@ -99,7 +99,8 @@ async function openDoor(
   const name: string = nameDoor(account)
   const refusal: string | undefined = findRefusal(program)
   if (refusal !== undefined) throw new RangeError(refusal)
-  if (account.uid === 0 || account.name === readerUser) throw new RangeError(`${account.name} needs no door`)
+  if (account.uid === 0 || account.name === readerUser)
+    throw new RangeError(`${account.name} needs no privileged helper`)
   if (allow.some(each => /^#|[\0-\x1f]/.test(each)))
     throw new RangeError('--allow: a value contains a control character, or begins with #')
   if (!(await changes.succeeds('id', readerUser)))
@@ -121,7 +122,7 @@ async function openDoor(
   if (allowed.join('\n') !== known.join('\n') || !existsSync(settings))
     changes.write(
       settings,
-      ['# The further options that the checks behind the door may have.', ...allowed, ''].join('\n'),
+      ['# The further options that the checks in the privileged helper may have.', ...allowed, ''].join('\n'),
     )
   // A mistyped value must not look like a removed one.
   if (revoke.length > 0) changes.lines.push(...allowed.map(each => `still allowed: ${each}`))
@@ -159,7 +160,7 @@ async function startByHand(program: string, account: Account, changes: Changes):
   spawn(program, words, { cwd: '/', env: {}, detached: true, stdio: 'ignore' }).unref()
   changes.lines.push(
     `+ ${program} ${words.join(' ')} &`,
-    'This host has no systemd. So the door has no sandbox, and you must open it at each boot.',
+    'This host has no systemd. So the privileged helper has no sandbox, and you must start it at each boot.',
   )
 }
 
@@ -172,7 +173,7 @@ async function waitForAnswer(account: Account, deadline: Deadline): Promise<void
     answer = await tryDoor(account, soon)
   }
   const log: string = hasSystemd() ? `. See: journalctl -n 20 -u lvs-checks-door@${nameDoor(account)}` : ''
-  if (!answer.ok) throw new RangeError(`the door fails: ${answer.text}${log}`)
+  if (!answer.ok) throw new RangeError(`the privileged helper fails: ${answer.text}${log}`)
 }
 
 function listNames(folder: string): string[] {

@@ -30,7 +30,7 @@ export function keepDoor(user: string): void {
     // The next user with this number would own the socket.
     if (findUid(user) === uid) return startReader(program, user, caller)
     const close: string = `lvs-checks door --close --user ${user}`
-    refuse(caller, `its user ${user} is gone, or has another number`, 'Close it as root', close)
+    refuse(caller, `its user ${user} is gone, or has another number`, 'Disable it as root', close)
   }
   const serveAll = async (first: Socket): Promise<void> => {
     readers++
@@ -72,7 +72,10 @@ function inspectProgram(program: string): number | undefined {
   if (!existsSync(program)) return undefined
   const changeable: string | undefined = findChangeable(program)
   if (changeable === undefined) return statSync(program).ino
-  return end(`The door is refused, because another user than root may change ${changeable}.`, 3)
+  return end(
+    `The privileged helper does not start, because another user than root may change ${changeable}.`,
+    3,
+  )
 }
 
 function end(reason: string, exitCode: number): never {

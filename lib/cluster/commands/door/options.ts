@@ -4,8 +4,10 @@ import { renderSections } from '@lvs/plugin/runner'
 
 /** The options of `lvs-checks door`. */
 export const doorOptions = {
-  open: flag({ help: 'Open the door for this user, now and after each boot.' }),
-  close: flag({ help: 'Close it. After the last door, remove its unit and the user lvs-checks-reader.' }),
+  open: flag({ help: 'Start the privileged helper for this user, now and after each boot.' }),
+  close: flag({
+    help: 'Stop and disable it. For the last user, also remove its unit and the user lvs-checks-reader.',
+  }),
   user: single(text('NAME', 'nagios'), { short: 'u', help: 'User of the monitoring agent.' }),
   allow: many(text('OPTION=VALUE', 'log=/var/log/vrrp.log'), {
     help: 'With --open: also allow this option of a check, with exactly this value. For a flag, give only its name. Repeatable.',
@@ -19,7 +21,7 @@ export const doorOptions = {
 
 export function doorHelp(): string {
   return `${[
-    `lvs-checks door ${version} - Lets the agent see what root sees, but change nothing`,
+    `lvs-checks door ${version} - A privileged helper that lets the agent read what root reads`,
     '',
     'Usage',
     '  lvs-checks door --open --user nagios',

@@ -62,11 +62,11 @@ export async function runReader(
     const { words, colour, isTerminal, isNrpe, network, keyAllows, readsProgress } = readRequest()
     if (readsProgress) greetCaller()
     if (network !== undefined && network !== identifyNetwork())
-      return refuse('the door is in another network namespace')
+      return refuse('the privileged helper is in another network namespace')
     const byRoot: string[] = readAllowed(user) ?? []
     if (byRoot.length > 0) probes.door?.demandRoot(`${doorSettings}/${user}`)
     const allowed: string[] = byRoot.filter(option => keyAllows?.includes(option) ?? true)
-    const { check, argv } = await admitCall(words, allowed, 'the door', checks, probes)
+    const { check, argv } = await admitCall(words, allowed, 'the privileged helper', checks, probes)
     if (isNrpe) process.env.NRPE_PROGRAMVERSION = '4'
     return await run(check, argv, signal, { ...surroundings, probes, colour, isTerminal })
   } catch (error) {
@@ -132,7 +132,7 @@ type Ask = (order: string, signal?: Signal) => Promise<Reply>
 function makeReaderProbes(own: Probes, decline: (problem: Failure) => never): Probes {
   const ask: Ask = connectToKeeper(() => process.exit(3))
   const command: Probes['command'] = async (program, argv, deadline) => {
-    if (program === 'sudo') return failure('denied', 'the door does not use sudo')
+    if (program === 'sudo') return failure('denied', 'the privileged helper does not use sudo')
     const words: string[] = [program, ...argv]
     const isFixed: boolean = words.every(isWord) && findRights(words.join(' ')) !== undefined
     return isFixed ? runFixed(words, ask, demandRoot, deadline) : own.command(program, argv, deadline)

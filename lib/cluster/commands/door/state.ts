@@ -11,12 +11,15 @@ import { renderUnit, unitFile } from './unit.ts'
 
 /** Why root must not start this program, as a sentence. */
 export function findRefusal(program: string): string | undefined {
-  if (!process.getBuiltinModule('node:sea').isSea()) return 'the door needs the built program'
+  if (!process.getBuiltinModule('node:sea').isSea()) return 'the privileged helper needs the built binary'
   // systemd would read other characters in its own way.
   if (!/^[\w/.@+-]+$/.test(program))
-    return `the door is refused, because the path ${quote(program)} has special characters`
+    return `the privileged helper does not start, because the path ${quote(program)} has special characters`
   const changeable: string | undefined = findChangeable(program)
-  return changeable && `the door is refused, because another user than root may change ${changeable}`
+  return (
+    changeable &&
+    `the privileged helper does not start, because another user than root may change ${changeable}`
+  )
 }
 
 export function isUnitCurrent(program: string): boolean {

@@ -64,7 +64,7 @@ const director: OrderOfWork = {
       ],
     },
     {
-      name: 'The packet filter',
+      name: 'The firewall',
       steps: [
         {
           ...filter,
@@ -124,7 +124,7 @@ const realServer: OrderOfWork = {
       ],
     },
     {
-      name: 'The packet filter',
+      name: 'The firewall',
       steps: [
         {
           ...filter,
@@ -161,7 +161,7 @@ const vip: OrderOfWork = {
       steps: [
         {
           run: 'ping -c 3 VIP',
-          text: 'A VIP answers, unless vrrp_strict or a packet filter prevents it.',
+          text: 'A VIP answers, unless vrrp_strict or a firewall prevents it.',
         },
       ],
     },

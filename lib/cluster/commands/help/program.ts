@@ -28,7 +28,7 @@ export function describeProgram(word: string | undefined, checks: readonly Check
     '  lvs-checks explain RULE   explains an alarm, and how to fix its cause',
     '  lvs-checks objects FORMAT writes the monitoring configuration of a cluster',
     '  lvs-checks permissions    shows what the agent cannot read, and how to fix it',
-    '  lvs-checks door           lets the agent see what root sees',
+    '  lvs-checks door           gives the agent a read-only privileged helper',
     '  lvs-checks try-script     runs a tracked script once, as keepalived does',
     '  lvs-checks ssh-setup      sets up a key for ssh that can only run the agent',
     '  lvs-checks serve          runs all checks in one resident process',

@@ -33,7 +33,11 @@ export function refuseSilent({ site, sources, silentPeers }: FoundCluster, probe
             fix('If NRPE is not set up yet, add --ssh --nrpe'),
             ...(silence.hint ?? []).slice(0, 1).map(orElse),
           ]
-    const subject: string = withVerb(names, 'does not describe itself', 'do not describe themselves')
+    const subject: string = withVerb(
+      names,
+      'does not report its configuration',
+      'do not report their configurations',
+    )
     throw new Refusal(`${subject} by ${nameTransport(site)}: ${silence.text}`, hint)
   }
   const doubtful = nameDirectors(sources).find(
@@ -46,9 +50,10 @@ export function refuseSilent({ site, sources, silentPeers }: FoundCluster, probe
     ])
   const [peer] = nameDirectors(silentPeers)
   if (peer !== undefined)
-    throw new Refusal(`the unicast peer ${peer.address} does not describe itself: ${peer.silence?.text}`, [
-      fix('Name every director on the command line'),
-    ])
+    throw new Refusal(
+      `the unicast peer ${peer.address} does not report its configuration: ${peer.silence?.text}`,
+      [fix('Name every director on the command line')],
+    )
 }
 
 /** Without sudo, the agent cannot read its files. But under sudo, ssh has neither the keys nor the known hosts of the user. */

@@ -135,7 +135,7 @@ const examples: Readonly<Record<string, string>> = {
   'lvs-checks init lvs1 lvs2 --ssh --cluster shop':
     'Write /etc/lvs-checks/shop.yaml. The monitoring uses ssh.',
   'lvs-checks init lvs1 lvs2 --ssh --nrpe': 'Ask by ssh, because NRPE is not set up yet.',
-  'lvs-checks init lvs1 lvs2 -o shop.yaml': 'Ask by NRPE, and write to the current folder.',
+  'lvs-checks init lvs1 lvs2 -o shop.yaml': 'Ask by NRPE, and write to the current directory.',
 }
 
 export function initHelp(): string {

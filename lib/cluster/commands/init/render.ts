@@ -10,8 +10,8 @@ const aboutUnreachable: string =
   'This host cannot connect to their agents, so only the directors check them. Remove them here if it should.'
 
 const aboutUnused: string =
-  'An unused pool has no back end, and shows no client. It causes no alarm: remove it from unused-pools if it should work.'
-const aboutDoubtful: string = 'If no client needs a pool whose back ends are down, list it under unused-pools'
+  'An unused pool has no backend, and shows no client. It causes no alarm: remove it from unused-pools if it should work.'
+const aboutDoubtful: string = 'If no client needs a pool whose backends are down, list it under unused-pools'
 
 const agentMark: string = ' # no agent yet: lvs-checks setup --real-servers removes this line'
 
@@ -103,7 +103,7 @@ export function renderReport(draft: Draft, written: Written): string {
     '',
     ...(realServers.length === unreachable.length ? [] : ['install this package on the real servers too']),
     ...(isClosed
-      ? [`let the monitoring system enter the folder: chmod o+x ${quoteWord(dirname(path))}`]
+      ? [`let the monitoring system enter the directory: chmod o+x ${quoteWord(dirname(path))}`]
       : []),
     `check the cluster: ${status.flat().join(' ')}`,
     'monitor it: lvs-checks docs guide',

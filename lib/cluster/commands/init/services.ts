@@ -100,7 +100,7 @@ async function examineLocalPort(local: ProxyPort, context: Context): Promise<Fou
     return {
       key,
       value: undefined,
-      note: 'It is a back end of the proxy. Add it if clients use it directly.',
+      note: 'It is a backend of the proxy. Add it if clients use it directly.',
     }
   const { name: hostname, path: url } = local.way ?? {}
   if (local.way !== undefined && (hostname ?? url) === undefined)
@@ -129,7 +129,7 @@ function chooseForRouter(responder: Responder): { value: SiteService; note: stri
   }
   return {
     value: { check: 'tcp', ...(Object.keys(options).length > 0 && { options }) },
-    note: `Its back ends answer 503 to a request without a name, so no page is checked. Write check: ${kind}, with the hostname of a website.`,
+    note: `Its backends answer 503 to a request without a name, so no page is checked. Write check: ${kind}, with the hostname of a website.`,
   }
 }
 
@@ -165,7 +165,8 @@ function chooseCheck(
       'It demands the PROXY protocol. That is a fault unless its clients send it.',
     isRefusal && `${url} answers ${status}. Replace expect with the url of a page that answers 200.`,
     check === 'kubernetes'
-      ? status === 401 && 'It hides /readyz from strangers. Add options with a bearer-file or a client-cert.'
+      ? status === 401 &&
+        'It refuses anonymous requests for /readyz. Add options with a bearer-file or a client-cert.'
       : status >= 500 &&
         `${url} answers ${status}. If the service works, add options with its hostname or url.`,
     isUntrusted === true && 'Its certificate is not trusted. Replace no-verify with ca-cert.',

@@ -11,7 +11,7 @@ const help: string = `lvs-checks install DIR - Make a link to this program for e
 
 Usage
   lvs-checks install /usr/local/lib/nagios/plugins
-      The folder must exist. Other files in it stay as they are.
+      The directory must exist. Other files in it stay as they are.
 `
 
 /** `lvs-checks install DIR`: links each check in DIR to this binary. Never replaces a file that is not such a link. */
@@ -23,12 +23,14 @@ export function installLinks(
   const [folder, ...rest] = words
   if (folder === '-h' || folder === '--help') return { exitCode: exitCodes.UNKNOWN, stdout: help }
   if (folder === undefined || folder.startsWith('-') || rest.length > 0)
-    return reportUnknown('install requires one folder: lvs-checks install DIR')
+    return reportUnknown('install requires one directory: lvs-checks install DIR')
   if (basename(target) === 'node') {
     return reportUnknown('this is not the built binary: run npm run build, then dist/lvs-checks install DIR')
   }
   if (!isFolder(folder))
-    return reportUnknown(`${quote(folder)} is not a folder, create it first: mkdir -p ${quoteWord(folder)}`)
+    return reportUnknown(
+      `${quote(folder)} is not a directory, create it first: mkdir -p ${quoteWord(folder)}`,
+    )
   const taken = names.find(name => !isOurs(join(folder, name), target))
   if (taken !== undefined) {
     return reportUnknown(

@@ -68,16 +68,16 @@ export const objectsOptions = {
     { ...file, placeholder: 'DIR' },
     {
       short: 'o',
-      help: 'Write the files to this folder. Default: print them.',
+      help: 'Write the files to this directory. Default: print them.',
       section: 'Output',
     },
   ),
   check: flag({
-    help: 'Write nothing, but return WARNING if the files in the folder are out of date.',
+    help: 'Write nothing, but return WARNING if the files in the directory are out of date.',
     section: 'Output',
   }),
   remove: flag({
-    help: 'Remove the generated files of the cluster from the folder. Ask no director.',
+    help: 'Remove the generated files of the cluster from the directory. Ask no director.',
     section: 'Output',
     since: '0.12.0',
   }),
@@ -88,7 +88,7 @@ export const objectsOptions = {
   verify: flag({ help: 'Write nothing if the new files cannot be verified.', section: 'Output' }),
   replace: flag({ help: 'Replace generated files that were changed by hand.', section: 'Output' }),
   'textfile-folder': single(plainFolder, {
-    help: `For prometheus: the folder that the textfile collector of node_exporter reads. Default: ${usualTextfileFolder}.`,
+    help: `For prometheus: the directory that the textfile collector of node_exporter reads. Default: ${usualTextfileFolder}.`,
     section: 'Output',
     since: '0.10.0',
   }),

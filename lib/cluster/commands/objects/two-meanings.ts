@@ -30,7 +30,7 @@ export function chooseTransport(format: Format, site: Site, hasFlag: boolean, ea
   }
   const note = isNamed
     ? `all services keep ssh, as in your files, because of ${setting}. To move them to NRPE, remove that option, or these files`
-    : `${setting} moves all services to ssh, and the service NRPE has the name Agent. Write transport: ssh to confirm that, or transport: nrpe for a new folder with NRPE`
+    : `${setting} moves all services to ssh, and the service NRPE has the name Agent. Write transport: ssh to confirm that, or transport: nrpe for a new directory with NRPE`
   return { transport, notes: [note] }
 }
 

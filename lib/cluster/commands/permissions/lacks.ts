@@ -76,13 +76,13 @@ export async function testDoor(
     ),
   )
   const reasons: string[] = [
-    ...answers.flatMap(each => (each.ok ? [] : `the door stays closed, because ${each.text}`)),
+    ...answers.flatMap(each => (each.ok ? [] : `the privileged helper is not used, because ${each.text}`)),
     ...(await findProxies(probes, deadline)).flatMap(({ name, config, isGenuine }) => {
       if (!isGenuine)
-        return `the door stays closed for a process of ${name} that is neither root nor the main process of its unit`
+        return `the privileged helper is not used for a process of ${name} that is neither root nor the main process of its unit`
       const changeable = config.ok ? config.value.files.map(findChangeable).find(Boolean) : undefined
       return changeable
-        ? `the door stays closed for ${name}, because another user than root may change ${changeable}`
+        ? `the privileged helper is not used for ${name}, because another user than root may change ${changeable}`
         : []
     }),
   ]

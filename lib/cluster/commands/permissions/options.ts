@@ -9,7 +9,7 @@ export const permissionsOptions = {
     help: 'User of the monitoring agent. Default: the user of NRPE or Icinga 2 on this host.',
   }),
   ssh: flag({
-    help: 'Test the checks that the monitoring host runs by ssh, with the packet filter. Default of --user: lvs-checks.',
+    help: 'Test the checks that the monitoring host runs by ssh, with the firewall. Default of --user: lvs-checks.',
     since: '0.6.0',
   }),
   help: flag({ short: 'h', help: 'Print this help.' }),

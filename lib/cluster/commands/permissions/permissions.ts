@@ -104,7 +104,7 @@ async function testHost(
 
 /** undefined unless it is a call of the agent, about this host. */
 async function readOwnCall(words: readonly string[], checks: Loaders): Promise<AgentCall | undefined> {
-  const call = await readAgentCall(words, 'the door', checks).catch(error => {
+  const call = await readAgentCall(words, 'the privileged helper', checks).catch(error => {
     if (!(error instanceof RangeError)) throw error
   })
   const isRemote = words[0] !== 'check_vip_conflict' && call?.risky.some(each => each.startsWith('hostname='))
@@ -175,12 +175,15 @@ function listProblems(lacks: Lacks, name: string): Shortage[] {
   const add = (text: string, effect: string) => problems.push({ text, effect })
   if (lacks.door !== undefined)
     add(
-      `the door is not open for all checks of ${name}`,
-      'Without it, they may miss the log, the packet filter, limits of IPVS, open files, and the statistics and errors of a proxy.',
+      `the privileged helper is not enabled for all checks of ${name}`,
+      'Without it, they may miss the log, the firewall, limits of IPVS, open files, and the statistics and errors of a proxy.',
     )
   for (const refusal of lacks.refusals) add(refusal, `So the checks only see what ${name} may read.`)
   if (lacks.unseen.length > 0)
-    add(`${name} cannot read ${joinWords(lacks.unseen, 10)}`, 'The door changes none of these files.')
+    add(
+      `${name} cannot read ${joinWords(lacks.unseen, 10)}`,
+      'The privileged helper changes none of these files.',
+    )
   if (lacks.closed.length > 0)
     add(
       `${name} cannot read ${joinWords(lacks.closed.map(({ path }) => path))}`,

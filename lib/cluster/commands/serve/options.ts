@@ -18,7 +18,7 @@ export const serveOptions = {
   'max-threads': withDefault(integer(1, 256), '8', {
     help: 'Checks that read keepalived.conf or examine this host at once, each in a thread of about 40 MB. The others wait.',
   }),
-  folder: withDefault(folder, runFolder, { help: 'Folder for the files of the running process.' }),
+  folder: withDefault(folder, runFolder, { help: 'Directory for the files of the running process.' }),
   help: flag({ short: 'h', help: 'Print this help.' }),
   nagios: single(
     { ...file, placeholder: 'SOCKET' },

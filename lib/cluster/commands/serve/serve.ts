@@ -94,7 +94,9 @@ async function serve(options: ServeOptions, signal: AbortSignal, registry: Loade
       )
     const { text } = explainSystemError(`cannot use ${quote(options.folder)}`, error)
     return present(
-      state('UNKNOWN', text, { actions: [fix('Create the folder for this user, or use another --folder')] }),
+      state('UNKNOWN', text, {
+        actions: [fix('Create the directory for this user, or use another --folder')],
+      }),
     )
   }
 }

@@ -44,7 +44,7 @@ export async function findNeeded(
     ({ probes, deadline }) => askCluster(file.path, undefined, { ...session.program, probes }, deadline),
   )
   if (isIncomplete)
-    throw new Refusal('no director describes itself', [
+    throw new Refusal('no director reports its configuration', [
       fix('Try it on a director', 'sudo lvs-checks check_lvs_cluster --agent --describe'),
     ])
   const matched = matchDirectors(site, directors)

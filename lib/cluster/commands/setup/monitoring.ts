@@ -78,8 +78,8 @@ export function refuseUnreadFolder({ format, main, folder }: Monitoring): void {
   if (included.some(each => `${folder}/`.startsWith(`${each}/`))) return
   const include = `sudo mkdir -p ${quoteWord(folder)} && echo ${quoteWord(`cfg_dir=${folder}`)} | sudo tee -a ${main}`
   throw new Refusal(`${main} does not include ${folder}`, [
-    fix('Let Nagios read this folder', include),
-    orElse(fix('Name another folder with -o')),
+    fix('Let Nagios read this directory', include),
+    orElse(fix('Name another directory with -o')),
   ])
 }
 

@@ -90,9 +90,9 @@ export async function hasObjects(
   monitoring: Monitoring,
   cluster: string,
 ): Promise<boolean> {
-  const script = `step=${quoteWord(`find the folder ${monitoring.folder}`)}; [ -d ${quoteWord(monitoring.folder)} ]
+  const script = `step=${quoteWord(`find the directory ${monitoring.folder}`)}; [ -d ${quoteWord(monitoring.folder)} ]
 ls ${quoteWord(locateFile(monitoring, cluster))} 2>/dev/null || true`
-  return (await session.runHere(script, [fix('Create it, or name another folder with -o')])) !== ''
+  return (await session.runHere(script, [fix('Create it, or name another directory with -o')])) !== ''
 }
 
 /** Nagios ends if it reloads a broken configuration. Somebody else may have changed its files. */

@@ -16,7 +16,7 @@ const name: Kind<string> = matching(clusterName, {
 })
 const address: Kind<string> = matching(mailAddress, {
   placeholder: 'ADDRESS',
-  expected: 'a mail address',
+  expected: 'an e-mail address',
   example: 'you@example.com',
 })
 
@@ -53,7 +53,7 @@ export const setupOptions = {
     { ...file, placeholder: 'DIR' },
     {
       short: 'o',
-      help: 'Write the objects to this folder. Default: its conf.d.',
+      help: 'Write the objects to this directory. Default: its conf.d.',
       section: 'Monitoring system',
     },
   ),

@@ -249,10 +249,10 @@ function adviseMonitoring(
       ? []
       : [`${title} does not start at boot. To change that: sudo systemctl enable ${unit}`]),
     ...(findProgram('mail') === undefined
-      ? [`${title} sends its mails with the program mail. Install it.`]
+      ? [`${title} sends its e-mails with the program mail. Install it.`]
       : []),
     ...ignored.map(
-      each => `${each} gets no mail, because the site file stays as it is. Add it to contacts.mail there.`,
+      each => `${each} gets no e-mail, because the site file stays as it is. Add it to contacts.mail there.`,
     ),
   ]
 }

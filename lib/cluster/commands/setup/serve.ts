@@ -55,7 +55,7 @@ ${renderServeWait(user)}`
     {
       title: 'Enable the service lvs-checks serve, which runs all checks in one process',
       details: [
-        `Its unit is lvs-checks@${user}.service, and its folder is ${runFolder}.`,
+        `Its unit is lvs-checks@${user}.service, and its directory is ${runFolder}.`,
         ...(format === 'icinga2' ? aboutIcinga : []),
       ],
       mayFail: true,

@@ -44,7 +44,7 @@ export async function findSiteFile(
   const names = await probes.listFolder(siteFolder, maxFiles)
   if (!names.ok && names.kind !== 'missing')
     throw new Refusal(names.text, [
-      fix('Let your user read this folder', `sudo setfacl -m u:$USER:rx ${siteFolder}`),
+      fix('Let your user read this directory', `sudo setfacl -m u:$USER:rx ${siteFolder}`),
     ])
   for (const each of (names.ok ? names.value : []).filter(file => siteEnding.test(file))) {
     const path: string = join(siteFolder, each)

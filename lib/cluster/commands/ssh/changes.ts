@@ -9,10 +9,10 @@ import { packages } from './host-steps.ts'
 export const ownChanges: string = `This host keeps the keys, the host keys and a list of the hosts in ${setupFolder}.`
 
 const doorChanges: readonly string[] = [
-  `- The door, through which this user sees what root sees, but can change nothing: lvs-checks-door@${setupUser}.service,`,
+  `- The privileged helper, through which this user sees what root sees, but can change nothing: lvs-checks-door@${setupUser}.service,`,
   `  ${unitFile}, ${doorSettings} and ${doorFolder}.`,
-  `- The user and group ${readerUser}, which runs the checks behind the door, with ${readerStore}.`,
-  '- If /proc has hidepid: the group procview for the door, gid=procview in /etc/fstab, and a remount of /proc.',
+  `- The user and group ${readerUser}, which runs the checks in the privileged helper, with ${readerStore}.`,
+  '- If /proc has hidepid: the group procview for the privileged helper, gid=procview in /etc/fstab, and a remount of /proc.',
 ]
 
 export function listHostChanges(opensDoor: boolean): string[] {
@@ -21,7 +21,7 @@ export function listHostChanges(opensDoor: boolean): string[] {
     `- Linger for this user, which keeps the journal short: /var/lib/systemd/linger/${setupUser}.`,
     ...(opensDoor
       ? doorChanges
-      : ['- No door: the agent only sees what every user sees, unless you have opened one.']),
+      : ['- No privileged helper: the agent only sees what every user sees, unless you have enabled one.']),
     `- Those of these packages that the checks miss: ${packages.join(', ')}.`,
     `  If one cannot be installed, ${missingProgramsFile} names its program.`,
     `- A record for the undo in ${hostRecord}. The checks may keep files in /var/cache/lvs-checks and /var/tmp/lvs-checks-UID.`,

@@ -23,7 +23,7 @@ export const sshSetupOptions = {
     since: '0.13.0',
   }),
   'no-door': flag({
-    help: 'Do not open the door. Without it, the agent only sees what every user sees.',
+    help: 'Do not enable the privileged helper. Without it, the agent only sees what every user sees.',
     since: '0.12.0',
   }),
   login: single(user('root'), {

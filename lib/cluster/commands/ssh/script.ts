@@ -236,7 +236,7 @@ ${ownKeyFunctions}
 }
 
 function renderEnd(result: string, isIncomplete: boolean): string {
-  const unknown = `fail "No director has described itself, so the real servers are unknown. Run this command again."\n`
+  const unknown = `fail "No director has reported its configuration, so the real servers are unknown. Run this command again."\n`
   return `${isIncomplete ? unknown : ''}step=
 [ -z "$failures" ] || { printf '%s\\n' "${result}. Read the messages above.$failures" >&2; exit 1; }`
 }

@@ -195,7 +195,7 @@ function replaceFile(path: string, text: string, access?: 'private'): string | u
     } catch {
       // It was not created.
     }
-    if (codeOf(error) === 'ENOENT') return `cannot write ${quote(path)}: its folder does not exist`
+    if (codeOf(error) === 'ENOENT') return `cannot write ${quote(path)}: its directory does not exist`
     return explainSystemError(`cannot write ${quote(path)}`, error).text
   }
 }
@@ -234,12 +234,12 @@ const examples = {
   'lvs-checks status':
     'On a director or a real server: all checks of this host.\n      On a monitoring host: every cluster in /etc/lvs-checks, the worst first.',
   'lvs-checks status --cluster shop': 'Only one of these clusters.',
-  'lvs-checks status shop.yaml': 'The cluster of a site file in any folder.',
+  'lvs-checks status shop.yaml': 'The cluster of a site file in any directory.',
   'lvs-checks status --since 3h': 'Also show what has happened.',
   'lvs-checks status --history': 'On the monitoring host: list the incidents of the last days.',
   'lvs-checks status --at 03:12': 'Show the cluster as it was then, with the cause.',
-  'lvs-checks status --save look.json': 'Keep this moment, for a report of a bug.',
-  'lvs-checks status --from look.json': 'Give the same answer again, on any host.',
+  'lvs-checks status --save snapshot.json': 'Save a snapshot, for example for a bug report.',
+  'lvs-checks status --from snapshot.json': 'Show the same status again, on any host.',
   'lvs-checks status --html /var/www/html/lvs.html --every 30s': 'Keep a page for a wall screen up to date.',
 }
 

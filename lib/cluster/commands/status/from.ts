@@ -79,12 +79,12 @@ export function mentionMoment(
   { from, at, output, colour }: Past & { readonly output: string; readonly colour: boolean },
   now: number,
 ): Result {
-  const write = (time: string) => `This is the answer for ${time}. No host was asked.\n`
+  const write = (time: string) => `This is the status at ${time}. No host was contacted.\n`
   if (at === undefined)
     return { ...result, stderr: from !== undefined && colour ? write(formatTime(look.ended)) : undefined }
   if (output !== 'text') return result
   const span = at(now)
-  const source = others || look.problem ? '' : `, from the look of ${formatTime(look.ended, span.from)}`
+  const source = others || look.problem ? '' : `, from the snapshot of ${formatTime(look.ended, span.from)}`
   return { ...result, stdout: write(formatSpan(span) + source) + result.stdout }
 }
 

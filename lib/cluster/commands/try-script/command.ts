@@ -225,7 +225,7 @@ function renderRun(
     `start:   in ${folder}, with umask ${umask.toString(8).padStart(4, '0')}, no input, and a time limit of ${timeout} s`,
     ...section('Output, which keepalived discards:', listOutput(run)),
     ...section(
-      'Known traps:',
+      'Known pitfalls:',
       pitfalls.flatMap(({ text, hint = [] }) => [
         formatPhrase(text),
         ...hint.map(each => `hint: ${formatAction(each)}`),
@@ -313,6 +313,6 @@ function listDifferences(
     /(?:^|[\s"'=<>])\.\.?\/|\$PWD/.test(code) && `Relative paths begin in ${folder}.`,
     (umask & 0o100) !== 0 &&
       /\bmk(?:dir|temp -d)\b/.test(code) &&
-      `With its umask, only root can enter the folders that it creates.`,
+      `With its umask, only root can enter the directories that it creates.`,
   ].filter(each => each !== false)
 }

@@ -23,7 +23,7 @@ export function tryScriptHelp(): string {
     '  lvs-checks try-script',
     '      List each vrrp_script and MISC_CHECK of this director. It runs nothing.',
     '  lvs-checks try-script chk_haproxy',
-    '      As root, run this script with the user, environment, folder and time limit',
+    '      As root, run this script with the user, environment, directory and time limit',
     '      of keepalived. The script really runs: it may restart a service.',
     ...renderSections(tryScriptOptions, ''),
     '',

@@ -137,7 +137,8 @@ const examples = {
   '--site shop.yaml --reboot lvs2': 'The same, and will it come back as it is?',
   '--site shop.yaml --reload lvs2=new.conf': 'What does loading this file do? Afterwards: has it arrived?',
   '--site shop.yaml --restart lvs2': 'May I restart its keepalived now?',
-  '--from look.json --stop lvs1': 'A question about the moment that lvs-checks status --save has written.',
+  '--from snapshot.json --stop lvs1':
+    'A prediction for a snapshot that lvs-checks status --save has written.',
   '--files-only lvs1=a.conf lvs2=b.conf': 'Without any host, for CI and Ansible.',
 }
 
@@ -155,7 +156,7 @@ export function whatIfHelp(): string {
     'Exit codes',
     '  0  safe: clients are served, after the usual short gap',
     '  1  degraded: they are served, but something gets worse',
-    '  2  not safe: clients are hurt',
+    '  2  not safe: clients are affected',
     '  3  cannot tell',
     '',
     'How to read the output: lvs-checks docs what-if',

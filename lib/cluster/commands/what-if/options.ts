@@ -24,7 +24,7 @@ export const whatIfOptions = {
     section,
   }),
   stop: single(text('HOST', 'web2'), {
-    help: 'May I take this director, real server or back end out now?',
+    help: 'May I take this director, real server or backend out now?',
     section,
   }),
   reboot: single(text('HOST', 'lvs2'), { help: 'The same, and will it come back as it is?', section }),
@@ -38,7 +38,7 @@ export const whatIfOptions = {
     since: '0.11.0',
   }),
   confirmed: many(text('HOST', '192.0.2.23'), {
-    help: 'With --reload or --restart: you have checked this new real server yourself, because no agent shows its VIP or its way back. Repeatable.',
+    help: 'With --reload or --restart: you have checked this new real server yourself, because no agent shows its VIP or its return path. Repeatable.',
     section,
     since: '0.13.0',
   }),
@@ -53,14 +53,14 @@ export const whatIfOptions = {
   ...directorsOptions,
   from: {
     ...statusOptions.from,
-    help: 'Ask no host, but predict for the moment that lvs-checks status --save has written.',
+    help: 'Contact no host, but predict for a snapshot that lvs-checks status --save has written.',
   },
   at: {
     ...statusOptions.at,
-    help: 'Ask no host, but predict for this time from the history, such as 03:12.',
+    help: 'Contact no host, but predict for this time from the history, such as 03:12.',
   },
   'files-only': flag({
-    help: 'Ask no host, but assume that all are healthy. Each director needs a file.',
+    help: 'Contact no host, but assume that all are healthy. Each director needs a file.',
     section: 'Cluster',
   }),
   'keepalived-version': {

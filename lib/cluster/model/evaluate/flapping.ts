@@ -75,7 +75,7 @@ export function judgeFlapping(facts: Facts): Problem[] {
   return [problem]
 }
 
-const checkSwitch = elsewhere(inspect('Check the packet filters and the switch between the directors'))
+const checkSwitch = elsewhere(inspect('Check the firewalls and the switch between the directors'))
 
 export function listRootUpsets(host: string, instance: string, parts: Parts): HostUpset[] {
   return listRoots(findPartners(host, instance, parts))

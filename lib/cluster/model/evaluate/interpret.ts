@@ -72,7 +72,7 @@ function interpretSilence(finding: Problem, facts: Facts): Problem {
   const { rule, variant, host, check, about, report } = finding
   if (variant === 'up' || !facts.snapshot.views.some(each => each.host === host)) return finding
   const text: Phrase = say`${thisHost} does not answer ping, but its agent answers, so it is up`
-  const data = { about, actions: [fix('Accept ping from the monitoring host, also on the way there')] }
+  const data = { about, actions: [fix('Allow ping from the monitoring host, also in firewalls on the path')] }
   const ofServer = { ...data, case: 'in a cluster check, if its agent answers', variant: 'up' } as const
   const up: Finding =
     check === 'check_lvs_director'

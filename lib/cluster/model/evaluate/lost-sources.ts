@@ -71,7 +71,7 @@ function reportDoubt(failing: Failing, facts: Facts): Problem {
   const vips: string[] = listVipsOf(services)
   return {
     ...reportLoss(failing, facts),
-    text: say`${thisHost} has lost ${name}, which had shown harm to clients: ${reason}`,
+    text: say`${thisHost} has lost ${name}, which had shown that clients are affected: ${reason}`,
     place: 'service',
     about: { vips, services: services.map(({ key }) => key) },
     vips: new Set(vips),

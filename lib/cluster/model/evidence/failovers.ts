@@ -6,6 +6,7 @@ import type { Failover, HostSums } from '#wire/failovers.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import type { Parts, Service } from '../parts.ts'
 import { sumHosts } from '../settings/sums.ts'
+import { formatSection } from '../settings/words.ts'
 import type { Evidence, Handover, PastFailover } from './evidence.ts'
 
 const maxDays: number = 90
@@ -28,7 +29,7 @@ export function indexFailovers(snapshot: Snapshot, parts: Parts): Evidence['ofFa
     const { from, to, event, time, vips, served, failed } = failover
     if (failover.hasUnknownAge || isClockSetBack(snapshot)) return 'the clock has been set back since'
     if (snapshot.ended - time > maxDays * 86_400_000) return `it is more than ${maxDays} days old`
-    if (failed.includes(service.key)) return `clients have had trouble on ${to}`
+    if (failed.includes(service.key)) return `clients have had errors on ${to}`
     if (!isSameEvent(failover, next))
       return `it followed ${describeEvent(event)}, not ${describeEvent(next.event)}`
     if (event === 'death' && hasLeader(service, parts)) return 'the database may have shut down cleanly'
@@ -76,7 +77,7 @@ function compareSums(
   now: HostSums | undefined,
 ): string | undefined {
   const describe = (verb: string, section?: string): string =>
-    `the settings of ${host} ${verb}${section ? ` (${section})` : ''}`
+    `the settings of ${host} ${verb}${section ? ` (${formatSection(section)})` : ''}`
   const [unread, unreadBefore] = [now, before].map(each =>
     each?.sections.find(({ sum }) => sum === undefined),
   )

@@ -79,7 +79,7 @@ function adviseOnLeader(problem: Problem, all: readonly Problem[]): Hint {
   if (lost === undefined) return problem.actions
   const names: string = joinWords([...(lost.servers ?? [])], 3)
   const check: Action = inspect(
-    `${lost.host} cannot use ${names}. If the writable server still runs there, repair the way to it, and promote no other`,
+    `${lost.host} cannot use ${names}. If the writable server still runs there, repair the network path to it, and promote no other`,
   )
   return [check, ...problem.actions.slice(0, 1).map(orElse)]
 }
@@ -242,7 +242,7 @@ function comparePoolAcrossDirectors(problem: Problem, { directors, trees, findDi
     : `On ${joinWords(names, 3)}, ${there.name} is ${there.address}, and is up`
   const test: string = `lvs-checks check_vip_service --tcp -H ${quoteWord(target)} -p ${port}`
   const action: Action = isSame
-    ? inspect(`Find out why only ${names[0]} reaches it. Test the way`, test)
+    ? inspect(`Find out why only ${names[0]} reaches it. Test the connection`, test)
     : { kind: 'fix', text: `Give ${there.name} the same address as on ${names[0]}` }
   return {
     ...problem,

@@ -23,7 +23,7 @@ const shared: readonly Part[] = [
   'content',
   'VIP',
   'holder',
-  'sole holder',
+  'sole owner',
   'address',
   'roles',
   'adverts',
@@ -108,7 +108,7 @@ export class Graph {
         return this.#listVips(subjects).some(vip => !this.#parts.findVip(vip).hasMaster.or(true))
           ? subjects
           : undefined
-      case 'holder is unseen':
+      case 'owner is unseen':
         return this.#listVips(subjects).some(vip => hasUnseenHolder(this.#parts.findVip(vip)))
           ? subjects
           : undefined

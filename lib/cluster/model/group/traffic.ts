@@ -128,7 +128,7 @@ function mayExplain(cause: Problem, finding: TrafficFinding, harm: Problem): boo
       tree.pools.some(other => other.servers.some(each => each.host === own && servers?.has(each.name))))
   if (servers !== undefined) return suspects.some(isNamed)
   // A lost packet does not make a server answer with an error.
-  const isOfPackets: boolean = tree.balancer.proxy === undefined || cause.shows === 'sole holder'
+  const isOfPackets: boolean = tree.balancer.proxy === undefined || cause.shows === 'sole owner'
   if (isOfPackets && finding.harm.failure?.kind === 'status') return false
   return outliers.length === 0 && (place === 'VIP' || host === tree.director)
 }

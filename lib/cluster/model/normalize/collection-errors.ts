@@ -32,7 +32,7 @@ function judgeCollectionError(collectionError: CollectionError, snapshot: Snapsh
       return reportUndescribed(collectionError, snapshot)
     case 'silent peer': {
       const { host, peer, reason } = collectionError
-      const text: string = `${host} has the unicast peer ${peer}, which does not describe itself: ${reason}`
+      const text: string = `${host} has the unicast peer ${peer}, which does not report its configuration: ${reason}`
       const nameAll = elsewhere(fix('Name all directors', `lvs-checks status ${quoteWord(host)} OTHER`))
       return report('description-missing', text, {
         values: { reason, peer },
@@ -71,7 +71,7 @@ function judgeCollectionError(collectionError: CollectionError, snapshot: Snapsh
     case 'no store':
       return report(
         'cannot-store',
-        `the monitoring host cannot store what it knows: ${collectionError.reason}`,
+        `the monitoring host cannot write to its state directory: ${collectionError.reason}`,
         {
           actions: collectionError.actions,
         },
@@ -94,7 +94,7 @@ function reportUndescribed(
   if (isExplained) return undefined
   const more: string = usesSsh ? '' : ', and its file from lvs-checks objects nrpe'
   const upgrade: Action = fix(`Install the current package nagios-plugins-lvs there${more}`)
-  const text = say`${thisHost} does not describe its configuration: ${silence.text}`
+  const text = say`${thisHost} does not report its configuration: ${silence.text}`
   return report('description-missing', text, {
     values: { reason: silence.text },
     actions: silence.hint ?? (isOld && !isOnlyConfiguration ? [upgrade] : []),

@@ -22,7 +22,7 @@ export function readFindings(snapshot: Snapshot, parts: Parts): Problem[] {
   const withTree = new Set(listProxyTrees(parts).map(({ director }) => director))
   const tunnels: Tunnels = indexTunnels(snapshot, parts)
   const hasFacts = (finding: Problem): boolean =>
-    hasTrait(finding.rule, 'of back end') ? withTree.has(finding.host) : isOfKnownTunnel(finding, tunnels)
+    hasTrait(finding.rule, 'of backend') ? withTree.has(finding.host) : isOfKnownTunnel(finding, tunnels)
   const all: Problem[] = snapshot.reports
     .flatMap(report => report.problems.map(sent => ({ ...readSent(sent, report, parts), report })))
     .filter(each => !hasFacts(each))

@@ -314,7 +314,7 @@ function explainGap(section: Section | undefined): string {
   if (section === undefined) return 'its agent has not sent that'
   return (
     section.gap ??
-    `the text is damaged, or the look exceeds the limit of ${formatCount(clusterLimits.settingsOfLook)} settings`
+    `the text is damaged, or the snapshot exceeds the limit of ${formatCount(clusterLimits.settingsOfLook)} settings`
   )
 }
 

@@ -120,3 +120,8 @@ function describeSource(difference: SectionDifference, more: readonly string[] =
 export function writeTime(time: number | undefined): string | undefined {
   return time === undefined ? undefined : new Date(time).toISOString()
 }
+
+/** The name of a section of settings in the output. One stored name, which is also an id, is not the usual term. */
+export function formatSection(name: string): string {
+  return name === 'packet filter' ? 'firewall' : name
+}

@@ -52,7 +52,7 @@ function rateHarm(
 ): Harm['state'] {
   if (chosen === 'WARNING') return chosen
   // A request or a pool shows how many clients fail. A setting or a ping does not.
-  const isCounted: boolean = basis === 'observed' && (place === 'service' || hasTrait(rule, 'of back end'))
+  const isCounted: boolean = basis === 'observed' && (place === 'service' || hasTrait(rule, 'of backend'))
   const isMany: boolean =
     clients === 'some fail' && state === 'CRITICAL' && (isCounted || chosen === 'CRITICAL')
   return clients === 'all fail' || isMany ? 'CRITICAL' : 'WARNING'
@@ -132,7 +132,7 @@ function showBoth(claim: Phrase, against: Entry | undefined): Phrase {
 function describeEntry(entry: Entry | undefined): string {
   if (entry === undefined) return 'no request fails'
   const { source, counts } = entry
-  if (source === 'our request') return 'our request works'
+  if (source === 'our request') return 'the test request succeeds'
   return counts
     ? `${formatCount(counts.requests - counts.failed)} requests of clients have worked`
     : 'the last clients were served'

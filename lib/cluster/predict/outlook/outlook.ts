@@ -125,7 +125,7 @@ const allDown: Weakness = {
   ...unpredictable,
   conditions: [],
   failures: 0,
-  text: 'no director answers, so the check cannot play a failure',
+  text: 'no director answers, so the check cannot simulate a failure',
   actions: [findCause],
   about: {},
   values: { reason: 'host down' },

@@ -81,7 +81,7 @@ function readSources({ name, filterGrant }: Director, cluster: Cluster): Record<
   const filter: Hop | undefined =
     filterGrant === undefined
       ? gap && ofFilter(`${gap.subject} on ${name} was not checked: ${gap.reason}`, gap.actions.slice(0, 1))
-      : ofFilter(`the agent of ${name} cannot read its packet filter`, grant)
+      : ofFilter(`the agent of ${name} cannot read its firewall`, grant)
   return { address: findUnread(false) ?? yes, filter: findUnread(true) ?? filter ?? yes }
 }
 
@@ -100,7 +100,7 @@ export function checkFilter(visit: Visit): Hop {
 const withoutSocket: Readonly<Record<string, string>> = {
   'not started': 'nothing listens there yet, and only a failover shows whether a script starts the service',
   'name server': 'its name server has no socket for the VIP, and may not open one when the VIP arrives',
-  forwarded: 'its packet filter forwards the port, but no request shows that a program answers',
+  forwarded: 'its firewall forwards the port, but no request shows that a program answers',
   closed: 'it has no socket for this port',
 }
 

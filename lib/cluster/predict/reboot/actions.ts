@@ -14,7 +14,7 @@ import { quoteWord } from '@lvs/plugin/text'
 import type { Obstacle } from '#probe/boot/effect.ts'
 import type { BootFact } from '#wire/boot.ts'
 
-const saveRules: Action = fix('Save the rules of the packet filter, and enable the service that loads them')
+const saveRules: Action = fix('Save the rules of the firewall, and enable the service that loads them')
 
 /** How to make some facts permanent. They have the same obstacle, or else the same kind. */
 export function makePermanent(facts: NonEmpty<BootFact>, hasSystemd: boolean): Action[] {

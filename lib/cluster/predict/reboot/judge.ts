@@ -63,7 +63,7 @@ function judgeSilence(heard: Outcome<HeardBoot>, host: string): Concern[] {
   const text = 'nothing shows whether it comes back as it is'
   const concern = { rule: 'boot-unknown', state: 'UNKNOWN', text, about: { host } } as const
   if (!heard.ok) {
-    const because = `its agent does not describe its boot: ${heard.text}`
+    const because = `its agent does not report its boot configuration: ${heard.text}`
     return [{ ...concern, because, actions: heard.hint ?? [] }]
   }
   if (heard.value.unknown === 0) return []
@@ -228,7 +228,7 @@ function nameFact({ kind, name, value, device }: Need): string {
     interface: `the interface ${name}`,
     gateway: `the default route via ${name}`,
     mark: `the firewall mark ${name}`,
-    filter: `the opening of the packet filter for ${name}`,
+    filter: `the opening of the firewall for ${name}`,
   }
   return names[kind]
 }

@@ -108,7 +108,7 @@ export function judgeVirtualMacs(host: string, courses: readonly VipCourse[], cl
       rule: 'vmac-would-move',
       state: 'WARNING',
       text: `clients of ${joinWords(vips, 3)} lose packets until the next advert`,
-      because: `${host} then sends IGMP with the virtual MAC, so switches send their packets there. Its packet filter lacks keepalived's rule against that`,
+      because: `${host} then sends IGMP with the virtual MAC, so switches send their packets there. Its firewall lacks keepalived's rule against that`,
       actions: setOnDirectors([[igmpReports, 0]]),
       about: { host, vips },
     },
@@ -124,7 +124,7 @@ export function listUntriedVirtualMacs(host: string, courses: readonly VipCourse
   )
   if (vips.length === 0) return []
   const subject: string = `whether ${host} diverts packets for ${joinWords(vips, 3)} by IGMP with the virtual MAC`
-  return [makeGap(subject, 'its agent is older than 0.13.0, or has not read the whole packet filter')]
+  return [makeGap(subject, 'its agent is older than 0.13.0, or has not read the whole firewall')]
 }
 
 /** Those of these instances that another director holds. */
@@ -150,6 +150,6 @@ export function listUntriedPorts(
   const added = plan.services.filter(({ before }) => before === undefined)
   const drops: boolean = settings.list(host, 'filter').some(({ value }) => /\b(?:drop|reject)\b/i.test(value))
   if (added.length === 0 || !drops) return []
-  const subject: string = `whether the packet filter of ${host} lets clients of ${nameServices(added)} in`
+  const subject: string = `whether the firewall of ${host} lets clients of ${nameServices(added)} in`
   return [makeGap(subject, 'the checks only test that after the reload')]
 }

@@ -97,7 +97,7 @@ function listStepsToLoad({ host, file = 'NEW.conf' }: Request, { directors }: Cl
       'Use backups of the loaded files',
       `lvs-checks what-if --files-only ${files} --reload ${host}=${file}`,
     ),
-    fix('Next time, run this command once before you edit the file: it remembers the loaded one'),
+    fix('Next time, run this command once before you edit the file: it saves the loaded one'),
   ]
 }
 

@@ -87,7 +87,7 @@ function describeLoss(
       return [
         `lvs_sync_daemon is configured, but ${to} gets no copies from ${from}`,
         inspect(`On ${from} and ${to}, run`, 'ipvsadm -L --daemon'),
-        inspect(`Check that the packet filter of ${to} accepts the copies, by default on UDP port 8848`),
+        inspect(`Check that the firewall of ${to} accepts the copies, by default on UDP port 8848`),
       ]
     case 'start':
       return [

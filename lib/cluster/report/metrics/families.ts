@@ -8,11 +8,11 @@ export const families = {
   lvs_cluster_state: `State of the whole cluster: ${stateNumbers}.`,
   lvs_cluster_clients_state: `Do clients get their service? ${stateNumbers}.`,
   lvs_cluster_redundancy_state:
-    'Is anything broken that clients do not feel yet? 0 nothing, 1 a fault or a weakness, 3 unknown.',
+    'Is anything broken that does not affect clients yet? 0 nothing, 1 a fault or a failover risk, 3 unknown.',
   lvs_cluster_verdict_info:
-    'The answer to a question in words. A qualified one does not alarm, but promises nothing.',
+    'The verdict of Clients or Redundancy in words. A qualified verdict does not alarm, but is not confirmed either.',
   lvs_cluster_cause: `A cause that lvs-checks status has found, with its state: ${stateNumbers}.`,
-  lvs_cluster_weakness_info: 'A reason why the next single failure would hurt clients.',
+  lvs_cluster_weakness_info: 'A reason why the next single failure would affect clients.',
   lvs_cluster_maintenance_info: 'A host in maintenance.',
   lvs_cluster_error_info: 'The reason why the cluster was not checked.',
   lvs_cluster_last_run_timestamp_seconds: 'When the checks ended.',
@@ -60,7 +60,7 @@ export const families = {
   lvs_virtual_server_outgoing_bytes_total: 'Bytes to clients. With DR and TUN, they bypass the director.',
 
   lvs_real_server_up:
-    '1 if a real server gets new connections: it is in the table, with a weight above 0. Also for a back end that is up.',
+    '1 if a real server gets new connections: it is in the table, with a weight above 0. Also for a backend that is up.',
   lvs_real_server_weight: 'Weight of a real server in the table.',
   lvs_real_server_configured_weight: 'Weight of a real server in keepalived.conf.',
   lvs_real_server_active_connections: 'Established connections of a real server.',

@@ -39,7 +39,7 @@ export function explainCause(cause: Cause | undefined, { cluster, explain }: Sum
     ? 'One host alone does not show it: use --site FILE on the monitoring host'
     : 'No check connects to a service, and no director shows that it forwards: name a service in the site file'
   const steps = (cause?.actions ?? []).map((action, at) => {
-    const first: string = action.kind === 'fix' ? 'fix it' : 'look next'
+    const first: string = action.kind === 'fix' ? 'fix it' : 'next step'
     return makeStep(at === 0 ? first : labelLaterStep(action), action, false)
   })
   return { reason: [cause?.text ?? doubt], background: [], steps, details: {} }

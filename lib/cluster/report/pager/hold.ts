@@ -30,7 +30,7 @@ export function holdAlarm(previous: Previous, { brief = [] }: Cluster, status: s
   const harm = brief.find(({ place }) => place === 'service')
   if (harm === undefined || !previous.isHard || (last !== 'WARNING' && last !== 'CRITICAL')) return undefined
   const text: string = `${beginSentence(formatPhrase(harm.text))}, so the alarm stays`
-  const actions: Action[] = [inspect('Look next on the monitoring host', status)]
+  const actions: Action[] = [inspect('Next step on the monitoring host', status)]
   return { ...state(last, makeRobust(text), { actions }), memory: repeatMemory(previous) }
 }
 
@@ -41,7 +41,7 @@ export function judgeOverload(
 ): Finding {
   if (previous === undefined) return finding
   const reason: string = formatPhrase(finding.text)
-  if (alarm !== undefined) return state(previous.states[alarm - 1] ?? 'OK', `No news: ${reason}`)
+  if (alarm !== undefined) return state(previous.states[alarm - 1] ?? 'OK', `No further alarm: ${reason}`)
   const held: Finding =
     about === 'clients' ? { ...finding, memory: repeatMemory(previous) } : holdState(previous, reason)
   return addHandover(held, handover)

@@ -227,7 +227,7 @@ function writeReason(cause: Cause | undefined, { reason }: CauseWords, writer: W
 /** There is always one thing to do. */
 function listOwnSteps({ steps }: CauseWords, { status }: Writer): readonly NextStep[] {
   const action: Action = { ...inspect('Run', status), isSelfEvident: true }
-  return steps.length > 0 ? steps : [makeStep('look next on the monitoring host', action, true)]
+  return steps.length > 0 ? steps : [makeStep('next step on the monitoring host', action, true)]
 }
 
 function listHints(steps: readonly NextStep[], { status }: Writer): Action[] {

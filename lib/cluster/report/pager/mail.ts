@@ -59,7 +59,7 @@ function writeLabelledStep({ label, lead, command, action }: NextStep, status: s
   const words: string | undefined = joinRobustly(
     lead.replace(/\brun: $/i, 'run a command').replace(/: $/, ''),
   )
-  if (!words) return `look next: To see what to do, ${pointTo(status)}`
+  if (!words) return `next step: To see what to do, ${pointTo(status)}`
   return `${removeFragile(label)}: ${words}${action.isLasting ? '' : `. For the command, ${pointTo(status)}`}`
 }
 

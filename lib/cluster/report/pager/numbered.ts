@@ -5,7 +5,7 @@ import type { Previous } from '#wire/memory.ts'
 import { makeRobust } from './mail.ts'
 
 /** While a numbered service and its main service are OK. It promises nothing: a service is also OK before its first check. */
-export const noNews: string = 'No news: the main service has no alarm'
+export const noNews: string = 'No further alarm: the main service has no alarm'
 /** A numbered service has no evidence of its own, so it claims nothing about clients. */
 const recovery: string = 'This alarm has ended, and the main service has none'
 
@@ -28,7 +28,7 @@ export function judgeNumbered(number: number, { states, memory, receipt }: Previ
         ],
       },
     )
-  if (memory !== undefined || isOk) return state('OK', 'No news: the main service has the alarm')
+  if (memory !== undefined || isOk) return state('OK', 'No further alarm: the main service has the alarm')
   const text = 'The check cannot tell whether this problem has ended: the main service has no result'
   return state('UNKNOWN', text, { actions: [inspect('Read the output of the main service')] })
 }

@@ -71,9 +71,7 @@ export function askAboutClients(summary: Summary): PagerAnswer {
       const parts = unique(keys.flatMap(key => key.split(forPart)[1] ?? []))
       const back = keys.flatMap(key => targets.get(key.replace(forAll, '')) ?? [])
       const names: string = parts.length > 0 ? joinWords(parts, 2) : back.length > 0 ? listTargets(back) : ''
-      return names === ''
-        ? describeMove(who)
-        : `Clients get answers from ${names} again. Not over yet: ${who}`
+      return names === '' ? describeMove(who) : `Clients get answers from ${names} again. Still open: ${who}`
     },
   }
 }
@@ -131,7 +129,7 @@ export function listHarms(alarms: Iterable<readonly [Cause | undefined, Levels]>
 }
 
 function reportUndescribed(fault: Fault | undefined, explain: Summary['explain']): Cause {
-  const text: string = 'no director has described itself, so VIPs and services may be missing'
+  const text: string = 'no director has reported its configuration, so VIPs and services may be missing'
   const concern: Cause = { rule: 'description-missing', state: 'UNKNOWN', about: {}, text, actions: [] }
   if (fault === undefined) return concern
   const { rule, values } = fault.cause
@@ -157,7 +155,7 @@ export function listUnproven(cluster: Cluster): Target[] {
 }
 
 export function describeMove(who: string): string {
-  return `Not over yet, the main service keeps this alarm: ${who}`
+  return `Still open, the main service keeps this alarm: ${who}`
 }
 
 export function listLevels(alarms: LevelsByCause): Levels {

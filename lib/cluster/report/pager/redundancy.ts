@@ -193,7 +193,7 @@ function listWeaknesses({ outlook, cluster }: Summary, notified: Levels): [Cause
     rule: 'cannot-predict',
     state: 'WARNING',
     about: {},
-    text: 'the next failover had a weakness, and the check cannot tell yet whether it has ended',
+    text: 'the next failover had a failover risk, and the check cannot tell yet whether it has ended',
     actions: [inspect('See each failure on the monitoring host', command)],
   }
   return [...found, [unknown, toLevels(kept, 'WARNING')]]

@@ -41,7 +41,7 @@ export interface Verdicts {
 const titles: Readonly<Record<Claim['strength'], string>> = {
   'not tested': 'Clients are not tested',
   connections: 'Connections are accepted',
-  'own requests': 'Our own requests work',
+  'own requests': 'Test requests succeed',
   served: 'Clients are served',
 }
 
@@ -107,20 +107,20 @@ function judgeReserve(
     text,
   })
   const faults = count(summary.causes.length, 'fault')
-  if (state === 'UNKNOWN') return say('Reserve: unknown', 'A part of the cluster was not checked')
+  if (state === 'UNKNOWN') return say('Redundancy: unknown', 'A part of the cluster was not checked')
   if (isOneHost || directors.length === 0)
     return state === 'OK'
-      ? say('Reserve is not tested', 'This run has not seen all directors')
-      : say('Reserve needs attention', `This run has found ${faults}`)
+      ? say('Redundancy is not tested', 'This run has not seen all directors')
+      : say('Redundancy is reduced', `This run has found ${faults}`)
   const standbys = listStandbys(cluster)
   const standing = `${withVerb(standbys, 'stands', 'stand', 3)} by`
   const isPair = directors.length > 1
-  const noStandby: Verdict = say('No reserve', 'No other director is ready to take over')
+  const noStandby: Verdict = say('No redundancy', 'No other director is ready to take over')
   if (state !== 'OK') {
     if (summary.causes.length === 0) return say('Failover is not safe', 'Nothing is broken yet')
     if (standbys.length === 0 && isPair) return noStandby
     const text = isPair ? `${standing}, but the cluster has ${faults}` : `The cluster has ${faults}`
-    return say('Reserve needs attention', text)
+    return say('Redundancy is reduced', text)
   }
   if (!isPair) return say('No standby', `${directors[0]?.name} is the only known director`)
   if (planned.length > 0) return say('In maintenance', answer.allClear)
@@ -131,15 +131,15 @@ function judgeReserve(
       `${standing}. Nothing else is broken${mentionUnchecked(cluster, outlook?.unseen)}`,
     )
   if (listUntestedStandbys(cluster).length > 0 || outlook?.unseen.length)
-    return say('Reserve is not tested', answer.allClear)
+    return say('Redundancy is not tested', answer.allClear)
   if ((outlook === undefined || outlook.isChanging) && hasConfiguration(cluster))
-    return say('Reserve is not tested', `${answer.allClear}, but a director is changing`)
+    return say('Redundancy is not tested', `${answer.allClear}, but a director is changing`)
   const harmful = sumOf(forecasts, each => (each.state === 'CRITICAL' ? each.failures : 0))
   const rest =
     harmful === 0
       ? answer.allClear
-      : `${answer.allClear}, but ${count(harmful, 'single failure')} would hurt clients`
-  return say('Reserve is ready', `${standing}. ${rest}`, false)
+      : `${answer.allClear}, but ${count(harmful, 'single failure')} would affect clients`
+  return say('Standby is ready', `${standing}. ${rest}`, false)
 }
 
 /** The directors that are BACKUP of an instance, and that would serve what the MASTER serves now. */

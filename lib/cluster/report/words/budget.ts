@@ -18,7 +18,7 @@ const priorities = [
   'sequel',
   'change',
   // Why a failover would not be safe.
-  'weakness',
+  'failover risk',
   // Why the fault arose or lasts.
   'reason',
   'cause',
@@ -43,7 +43,7 @@ const priorities = [
   'evidence',
   // Something that the run has not seen.
   'gap',
-  'weakness',
+  'failover risk',
   'gap',
   'gap',
   'remark',

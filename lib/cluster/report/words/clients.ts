@@ -179,7 +179,7 @@ export function describeServed(cluster: Cluster, isSurprising = false): string {
   const down: string = joinWords(inDowntime, 2)
   return strength === 'served'
     ? `Clients are ${still}served${directors && ` by ${directors}`}${down && `, except those of ${down}`}`
-    : `Our own requests ${still}work${directors && ` via ${directors}`}${down && `, except those to ${down}`}`
+    : `Test requests ${still}succeed${directors && ` via ${directors}`}${down && `, except those to ${down}`}`
 }
 
 /** It begins an OK while a fault is too new to notify. */

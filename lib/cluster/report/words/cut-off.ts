@@ -5,7 +5,7 @@ import type { CutOff, SignOfLife } from '#diagnose/details.ts'
 /** It replaces the question whether these hosts are running. */
 export function adviseCutOff({ hosts, from, sign }: CutOff, addresses: readonly string[] = []): Action {
   const [first = ''] = hosts
-  const way = `the packet filters and routes between ${from ?? 'the monitoring host'} and ${joinWords(hosts, 3)}`
+  const way = `the firewalls and routes between ${from ?? 'the monitoring host'} and ${joinWords(hosts, 3)}`
   const packets: string =
     from === undefined || addresses[0] === undefined ? 'icmp or icmp6' : `host ${addresses[0]}`
   const text = `Check ${way}. ${first} is running: ${describeSign(sign)}. On ${first}, watch what arrives`

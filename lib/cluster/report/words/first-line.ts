@@ -48,7 +48,7 @@ export function writeFirstLine(
 /** The names of hosts and programs keep their small letter. */
 export function beginSentence(words: string): string {
   return words.replace(
-    /^(?:on|our|if|the|this|no|an?|unknown|cannot|planned|nothing|only|interface|certificate|persistence|requests|answers|packets|back ends?|(?:real|virtual) servers?)(?=[ :])/,
+    /^(?:on|our|if|the|this|no|an?|unknown|cannot|planned|nothing|only|interface|certificate|persistence|requests|answers|packets|backends?|(?:real|virtual) servers?)(?=[ :])/,
     upperFirst,
   )
 }

@@ -75,7 +75,7 @@ function describeUnreadFilters({ directors, realServers }: Cluster): string[] {
   const unread = [...directors, ...realServers].filter(({ filterGrant }) => filterGrant !== undefined)
   return [...Map.groupBy(unread, ({ filterGrant }) => filterGrant)].slice(0, 3).map(([command, same]) => {
     const hosts: string = joinWords(unique(namesOf(same)))
-    return `the packet filter of ${hosts} was not checked${command ? `. Run there as root: ${command}` : ''}`
+    return `the firewall of ${hosts} was not checked${command ? `. Run there as root: ${command}` : ''}`
   })
 }
 
@@ -99,7 +99,7 @@ function describeUnasked({ services, isOnlyConfiguration }: Cluster): string[] {
     const names: string[] = own.map(nameService)
     const remedy: string = why === 'older agent' ? 'Update the package there, or name' : 'Name'
     const example: string = `services: { ${suggestQuestion(names[0] ?? '')} }`
-    return `not checked: ${joinWords(names, 3)}, because ${whyUnasked[why]}. ${remedy} a question in the site file: ${example}`
+    return `not checked: ${joinWords(names, 3)}, because ${whyUnasked[why]}. ${remedy} a test request in the site file: ${example}`
   })
 }
 
@@ -122,7 +122,7 @@ function describeOrigin({ host, from, file, loaded, age = 0, silence }: Origin):
   if (from === 'nothing')
     return `the configuration of ${host} is unknown, so its VIPs and services may be missing`
   if (from === 'copy')
-    return `the copy ${file} stands in for ${host}, which does not describe itself: ${silence}`
+    return `the copy ${file} stands in for ${host}, which does not report its configuration: ${silence}`
   if (loaded !== 'no')
     return from === 'director' ? undefined : `the last known description of ${host} ${earlier}`
   const effect = from === 'director' ? 'but only this file is known' : `so its description ${earlier}`

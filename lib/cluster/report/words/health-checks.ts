@@ -12,8 +12,8 @@ export function describeDisagreement({ kind, service, servers, gaps, status }: D
   if (kind === 'wrong')
     return `But ${withVerb(servers, 'answers', 'answer', 2)} the monitoring host, so suspect the health check: it ${difference}${status ? `, and gets ${status}` : ''}`
   return gaps[0]?.of === 'no check'
-    ? `keepalived is blind to this: ${withVerb(servers, 'has', 'have', 2)} no health check in ${nameService(service)}`
-    : `The health check of ${nameService(service)} is blind to this: it ${difference}`
+    ? `keepalived does not detect this: ${withVerb(servers, 'has', 'have', 2)} no health check in ${nameService(service)}`
+    : `The health check of ${nameService(service)} does not detect this: it ${difference}`
 }
 
 function describeGap(gap: CheckGap): string {

@@ -61,7 +61,7 @@ const reasons: Readonly<Record<Readiness['socket'], string>> = {
   'name server': 'a name server listens on other addresses there, and may add the VIP when it arrives',
   'VIP only': 'a program listens there on the VIP itself, so no request reaches this socket',
   open: 'a program listens there, but no request shows what clients would get',
-  forwarded: 'its packet filter forwards the port, but no request shows what clients would get',
+  forwarded: 'its firewall forwards the port, but no request shows what clients would get',
   hidden: 'it answers without a socket',
   closed: 'it has no socket for this port, but the director with the VIP answers without one',
   unknown: 'its keepalived.conf is unreadable, or keepalived has its own network namespace',

@@ -20,7 +20,7 @@ export function describeOutlook(
   const { weaknesses, unseen } = outlook
   const command = writeCommandLine('what-if', naming)
   const rest = weaknesses.length - maxShown
-  const more = rest > 0 ? `${count(rest, 'more weakness', 'more weaknesses')} and ` : ''
+  const more = rest > 0 ? `${count(rest, 'more failover risk', 'more failover risks')} and ` : ''
   const describe = (weakness: Weakness): string => {
     const urgent: Action[] = adviseWeakness(weakness, command).filter(({ isLasting }) => !isLasting)
     return `not safe: ${describeWeakness(weakness)}. ${formatHint(urgent)}`
@@ -34,7 +34,7 @@ export function describeOutlook(
     return !isListed && !faults.some(({ hurtsUsers }) => hurtsUsers)
   }
   return [
-    ...makeLines('weakness', weaknesses.slice(0, maxShown).map(describe)),
+    ...makeLines('failover risk', weaknesses.slice(0, maxShown).map(describe)),
     ...makeLines('remark', weaknesses.length === 0 ? [] : [`see ${more}each failure: ${command}`]),
     ...unseen.map((gap): Line => ({ kind: isNews(gap) ? 'gap' : 'detail', text: describeGap(gap) })),
   ]

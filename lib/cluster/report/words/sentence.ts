@@ -48,7 +48,7 @@ function describeTersely({ cause, alike }: Fault): string | undefined {
     return `the service on ${hosts} hangs or is overloaded`
   if (rule === 'no-back-end' && names.length > 0 && values.summary !== undefined) {
     const same: string[] = hostsOf(alike.filter(each => each.values.cause === values.cause))
-    return `${joinWords(same, 3)} cannot use ${plural(names.length, 'back end', 'back ends')} ${joinWords(names, 3)}: ${values.summary}`
+    return `${joinWords(same, 3)} cannot use ${plural(names.length, 'backend', 'backends')} ${joinWords(names, 3)}: ${values.summary}`
   }
   if (rule === 'several-leaders')
     return `${joinWords(names, 3)} pass the health check for the leader on ${hosts}`
@@ -153,7 +153,7 @@ function describeAlike({ cause, alike }: Fault, cluster: Cluster, length: Length
   const isShared = ({ values }: Problem) =>
     values.cause === cause.values.cause && values.unit === cause.values.unit
   const isOfAll: boolean =
-    (hasTrait(cause.rule, 'of back end') || cause.rule === 'not-enabled') && alike.every(isShared)
+    (hasTrait(cause.rule, 'of backend') || cause.rule === 'not-enabled') && alike.every(isShared)
   if (cause.rule === 'agent-silent' || isOfAll || (isSame && !namesHost(cause, cluster)))
     return describeProblem(all, cluster, length)
   return `${text}. The same on ${joinWords(hosts.slice(1), 3)}`
@@ -165,7 +165,7 @@ export function describeEvidence(fault: Fault, cluster: Cluster): string[] {
   const { values, servers, services: [service] = [] } = cause
   const numbers: string[] = problemsOf(fault).flatMap(each => each.values.numbers ?? [])
   if (numbers.length > 0) return numbers.slice(0, 1)
-  const doubt: string[] = hasOthersOnItsWay ? ['Its cause is unknown, but other faults lie on its way'] : []
+  const doubt: string[] = hasOthersOnItsWay ? ['Its cause is unknown, but other faults lie on its path'] : []
   if (!isSymptom(fault)) {
     const isOpen: boolean = isUnexplained(cause) && (cause.place === 'service' || consequences.length === 0)
     return isOpen ? [doubt[0] ?? 'No check has found the cause'] : []

@@ -10,7 +10,7 @@ import type { Inquiry } from '#model/group/suspects/suspects.ts'
 import { makeStep, type NextStep } from './steps.ts'
 
 const nouns: Partial<Record<SettingKind, string>> = {
-  filter: 'packet filter',
+  filter: 'firewall',
   route: 'routes',
   link: 'interfaces',
   address: 'addresses',
@@ -23,7 +23,7 @@ export function describeShared(
 ): NonEmpty<string> | undefined {
   if (shared === undefined) return undefined
   const { directors, servers, cut, kind } = shared
-  const [whole, brief] = describeLoss(shared, cause.values.role === undefined ? 'real server' : 'back end')
+  const [whole, brief] = describeLoss(shared, cause.values.role === undefined ? 'real server' : 'backend')
   if (cut !== undefined && inquiry?.suspects[0]?.kind === cut.kind) {
     const since: string = ` since ${plural(directors.length, 'its', 'their')} ${nouns[cut.kind]} changed`
     return [whole + since, brief + since]
@@ -70,7 +70,7 @@ export function adviseOnShared(
   if (shared === undefined) return undefined
   if (shared.cut !== undefined && inquiry?.isClear) return []
   if (shared.kind === 'servers' || blamesDirector(cause)) return undefined
-  return [makeStep(`look next on ${joinWords(shared.directors, 3)}`, chooseAction(shared), true)]
+  return [makeStep(`next step on ${joinWords(shared.directors, 3)}`, chooseAction(shared), true)]
 }
 
 function chooseAction({ kind, name, servers }: SharedCause): Action {
@@ -80,7 +80,7 @@ function chooseAction({ kind, name, servers }: SharedCause): Action {
     return inspect('Check the name servers of the proxy', hosts[0] && `getent hosts ${quoteWord(hosts[0])}`)
   const address: string | undefined = hosts.find(each => parseAddress(each))
   return inspect(
-    'If the servers are running, check the packet filter, the link and the route',
+    'If the servers are running, check the firewall, the link and the route',
     address && `ip route get ${quoteWord(address)}`,
   )
 }

@@ -49,12 +49,12 @@ export function listSteps(fault: Fault, cluster: Cluster, cutOff: CutOff | undef
   const { cause, alike, consequences, uncertain } = fault
   if (cause.isDoubted || cause.hasOwnFix) return listOwnSteps(fault, cluster)
   if (cutOff !== undefined)
-    return [makeStep('look next', adviseCutOff(cutOff, cluster.findDirector(cutOff.from)?.addresses), false)]
+    return [makeStep('next step', adviseCutOff(cutOff, cluster.findDirector(cutOff.from)?.addresses), false)]
   const { isOneHost } = cluster
   const lacksHint = cause.shows === 'content' && cause.actions.length === 0
   if ((isUnexplained(cause) || lacksHint) && !isOneHost) {
     const ofNat: NextStep[] = adviseOnNat(cause, cluster)
-    const places: NextStep[] = listPlacesToInspect(alike, cluster, ofNat.length > 0 ? 'then' : 'look next')
+    const places: NextStep[] = listPlacesToInspect(alike, cluster, ofNat.length > 0 ? 'then' : 'next step')
     return [...ofNat, ...places, ...adviseOnProxy(cause)]
   }
   const ofReturnPath = cause.rule === 'clients-unanswered' && !isOneHost ? adviseOnNat(cause, cluster) : []
@@ -162,7 +162,7 @@ function listOwnSteps({ cause, alike, consequences, absorbed = [] }: Fault, clus
     return (own.length > 0 ? own : adviseOnPing(cause, cluster)).map((action, at) => {
       if (at > 0) return makeStep(labelLaterStep(action), action, false)
       const place = action.isElsewhere ? '' : where
-      return makeStep(`${action.kind === 'look' ? 'look next' : 'fix it'}${place}`, action, place !== '')
+      return makeStep(`${action.kind === 'look' ? 'next step' : 'fix it'}${place}`, action, place !== '')
     })
   })
 }
@@ -250,7 +250,7 @@ function adviseOnNat({ rule, values, services, servers: named }: Problem, cluste
   const route = inspect(`With NAT, the answers must pass ${holder}. Check the gateway`, 'ip route')
   const snat = inspect('If it should use SNAT or MASQUERADE, check both settings', showSnat)
   return [
-    makeStep(`look next on ${joinWords(hosts, 3)}`, route, true),
+    makeStep(`next step on ${joinWords(hosts, 3)}`, route, true),
     makeStep(`then on ${holder}, as root`, snat, true),
   ]
 }
@@ -281,7 +281,7 @@ function adviseOnPing({ place, rule, host }: Problem, { realServers }: Cluster):
 type PlaceToInspect = readonly [where: string, command: string, words?: string]
 
 /** Each step sees something that this run has not seen. */
-function listPlacesToInspect(failing: readonly Problem[], cluster: Cluster, first = 'look next'): NextStep[] {
+function listPlacesToInspect(failing: readonly Problem[], cluster: Cluster, first = 'next step'): NextStep[] {
   const { index, findVip } = cluster
   // On these hosts, root would see more.
   const unexamined = new Set(

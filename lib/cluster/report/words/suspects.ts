@@ -9,7 +9,13 @@ import { incubation, listChanges } from '#model/group/suspects/past.ts'
 import type { Suspect } from '#model/group/suspects/ranking.ts'
 import type { Inquiry } from '#model/group/suspects/suspects.ts'
 import { findUnprovenHarm, type UnprovenHarm } from '#model/group/suspects/unproven.ts'
-import { describeChange, describeDifference, describePending, findChain } from '#model/settings/words.ts'
+import {
+  describeChange,
+  describeDifference,
+  describePending,
+  findChain,
+  formatSection,
+} from '#model/settings/words.ts'
 import { writeCommandLine } from '#site/options/command-line.ts'
 import { writeMoment } from '#site/options/moment.ts'
 import { makeStep, type NextStep } from './steps.ts'
@@ -31,7 +37,7 @@ export function describeSuspect(suspect: Suspect, { ended }: Cluster): string {
 export function describeUnchanged({ good, unchanged }: Inquiry, { settings, ended }: Cluster): string[] {
   if (good === undefined || unchanged.length === 0) return []
   const missing = new Set(
-    unchanged.flatMap(host => settings.listUncovered(host, good.time).map(({ name }) => name)),
+    unchanged.flatMap(host => settings.listUncovered(host, good.time).map(({ name }) => formatSection(name))),
   )
   const gaps: string = missing.size === 0 ? '' : ` (not compared: ${joinWords([...missing], 3)})`
   return [`no setting has changed on ${joinWords(unchanged, 3)} since ${formatTime(good.time, ended)}${gaps}`]
@@ -49,7 +55,7 @@ export function describeLead({ suspects }: Inquiry): string {
 export function describeWeak({ isProxyLikelier, workingHost }: Inquiry, cause: string): string[] {
   const ofSetting: string =
     workingHost === undefined
-      ? 'this setting was the same in the last good look'
+      ? 'this setting was the same in the last good snapshot'
       : `${workingHost} works with the same setting`
   const reason: string = isProxyLikelier ? 'the proxy has changed' : ofSetting
   return [`a weak suspect, because ${reason}: ${cause}`]
@@ -81,7 +87,7 @@ function adviseUndo(edit: Suspect, { isClear, moreSince }: Inquiry, cluster: Clu
   const command: string | undefined = moreSince === undefined ? undefined : writeDiff(moreSince, cluster)
   const more: string = command === undefined ? '' : '. To see all changes'
   if (!isClear)
-    return makeStep(`look first on ${hosts}`, inspect(`Undo the change if it is wrong${more}`, command), true)
+    return makeStep(`first step on ${hosts}`, inspect(`Undo the change if it is wrong${more}`, command), true)
   const ofRule: string = edit.after === undefined ? 'Restore this rule' : 'Remove this rule'
   return makeStep(
     `fix it on ${hosts}`,

@@ -44,12 +44,14 @@ export function describeBasis(cluster: Cluster, isLimitKnown: boolean = false): 
   const sentences = [
     silence ? describeSilence(silence) : [],
     hasClients ? describeRequests(requests, ofAnswers) : [],
-    hasClients && servers.length > 0 ? `No source shows the answers of ${joinWords(servers, 3)}` : [],
+    hasClients && servers.length > 0
+      ? `No log or counter shows the responses of ${joinWords(servers, 3)}`
+      : [],
     unseen.length === 0 || silence?.names.length === 0 || (isLimitKnown && !hasClients)
       ? []
-      : `${hasClients ? `For ${listTargets(unseen)}, only` : 'Only'} our own ${plural(unseen.length, 'request was', 'requests were')} seen`,
+      : `${hasClients ? `For ${listTargets(unseen)}, only` : 'Only'} ${plural(unseen.length, 'the test request was', 'test requests were')} seen`,
     connections.requests > ownRequests
-      ? `${formatCount(connections.requests)} connections have come ${describeWindow(connections.seconds)}, but no source shows their answers`
+      ? `The balancer counted ${formatCount(connections.requests)} connections ${describeWindow(connections.seconds)}, but cannot see their responses`
       : [],
     lone > 0 ? `Not counted: ${formatCount(lone)} errors of one or two visitors` : [],
   ].flat()
@@ -79,7 +81,7 @@ function findSilence(parts: Parts): Silence | undefined {
 
 function describeSilence({ seconds, names }: Silence): string {
   const only: string = names.length === 0 ? 'Only' : `For ${joinWords(names, 2)}, only`
-  return `${only} our own requests were seen ${describeWindow(seconds)}, although clients came before`
+  return `${only} test requests were seen ${describeWindow(seconds)}, although real clients came earlier`
 }
 
 /** These may be scanners, or a fault that the checks cannot prove. */

@@ -83,7 +83,9 @@ export function describeWebsites(cluster: Cluster): Line[] {
   const list = (some: readonly Visit[]): string => joinWords(unique(some.map(nameVisit)), 3)
   const oldest: string | undefined = describeOldest(active, cluster)
   const progress: string[] = [
-    ...(waiting.length === 0 ? [] : [`the next looks will send ${count(waiting.length, 'more request')}`]),
+    ...(waiting.length === 0
+      ? []
+      : [`the next check runs will send ${count(waiting.length, 'more request')}`]),
     ...(oldest === undefined ? [] : [oldest]),
   ]
   const gaps: string[] = [

@@ -113,7 +113,7 @@ async function addCopy(
   const copy = await readCopy(path, given, probes, deadline)
   if (copy.ok) return { given, copy: copy.value, model: copy.value.model }
   const hint = [
-    fix('Paths in a site file are relative to its folder'),
+    fix('Paths in a site file are relative to its directory'),
     fix('To ask the director instead, remove config. For a path on the director, use file'),
   ]
   throw new Refusal(copy.text, copy.kind !== 'missing' ? copy.hint : folder === undefined ? undefined : hint)

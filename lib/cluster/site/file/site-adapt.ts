@@ -87,7 +87,7 @@ function adaptText(text: string, value: unknown, shape: Shape, path: Path, conte
 function resolveLocal(text: string, path: Path, { folder, home, doubt }: SiteContext): string {
   const [, rest] = /^(?:~|\$HOME|\$\{HOME\})(\/.*|$)/.exec(text) ?? []
   if (rest !== undefined || text.startsWith('~'))
-    doubt(path, 'write the full path: the home folder differs for the user of the monitoring system')
+    doubt(path, 'write the full path: the home directory differs for the user of the monitoring system')
   if (rest !== undefined) return home === undefined ? text : home + rest
   // A director is named after the parts of `config` as they were typed.
   const isKept: boolean =

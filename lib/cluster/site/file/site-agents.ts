@@ -64,6 +64,6 @@ export const nrpe = z
       .describe('User of all NRPE agents, for the sudoers file. Default: that of their system.'),
     plugins: remoteFolder
       .optional()
-      .describe('Folder of the checks on all directors and real servers. Default: that of their system.'),
+      .describe('Directory of the checks on all directors and real servers. Default: that of their system.'),
   })
   .default({ port: 5666, timeout: 30 })

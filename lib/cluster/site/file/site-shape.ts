@@ -72,7 +72,7 @@ export function explainValue(issue: z.core.$ZodIssue, value: unknown, whole: Sha
   if (issue.code !== 'invalid_type') return issue.message
   if (format === 'percent') return 'expected a percentage, such as 5 or 5%'
   if (format === 'limits')
-    return 'expected off, on, or limits such as { warning: 5%, critical: 20%, slow: 2s }'
+    return 'expected off, on, or thresholds such as { warning: 5%, critical: 20%, slow: 2s }'
   if (format === 'seconds')
     return `expected ${type === 'integer' ? 'whole seconds' : 'a time'}, such as 30, 30s or 5m`
   const [first = 'name'] = required ?? Object.keys(properties ?? {})

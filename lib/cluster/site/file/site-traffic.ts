@@ -15,7 +15,7 @@ export const traffic = z
   .meta({
     format: 'limits',
     description:
-      'Limits for the errors and times of real clients, or off. Use on to make an exception from off.',
+      'Thresholds for the errors and response times of real clients, or off. Use on to make an exception from off.',
   })
 
 export type SiteTraffic = z.output<typeof traffic>

@@ -36,7 +36,7 @@ const director = z.strictObject({
   name: name
     .optional()
     .describe(
-      'Name of its host object. Default: its address. With config: its router_id, or the name of its file or folder.',
+      'Name of its host object. Default: its address. With config: its router_id, or the name of its file or directory.',
     ),
   file: remotePath
     .optional()
@@ -50,7 +50,7 @@ const director = z.strictObject({
   config: localPath
     .optional()
     .describe(
-      'A copy of its keepalived.conf, relative to the folder of this site file. It is only used if the director does not describe itself.',
+      'A copy of its keepalived.conf, relative to the directory of this site file. It is only used if the director does not report its configuration.',
     ),
   'config-id': text
     .regex(/^\S+$/, 'expected one word')
@@ -64,7 +64,7 @@ const director = z.strictObject({
   copy: localPath
     .optional()
     .describe(
-      'A copy that a backup job keeps up to date, relative to the folder of this site file. If both directors have one, a service compares them.',
+      'A copy that a backup job keeps up to date, relative to the directory of this site file. If both directors have one, a service compares them.',
     ),
 })
 
@@ -258,10 +258,10 @@ export const siteSchema = z.strictObject({
   contacts: contacts
     .extend({
       mail: z
-        .array(text.regex(mailAddress, 'expected a mail address, such as you@example.com'))
+        .array(text.regex(mailAddress, 'expected an e-mail address, such as you@example.com'))
         .max(100)
         .optional()
-        .describe('Mail addresses. Each gets a generated contact.'),
+        .describe('E-mail addresses. Each gets a generated contact.'),
     })
     .optional()
     .describe('Who is notified. Default: the group admins in Nagios, icingaadmins in Icinga 2.'),
@@ -276,7 +276,7 @@ export const siteSchema = z.strictObject({
       clients: question.optional().describe('For the service Clients: do clients get their service?'),
       redundancy: question
         .optional()
-        .describe('For the service Redundancy: is anything broken that clients do not feel yet?'),
+        .describe('For the service Redundancy: is anything broken that does not affect clients yet?'),
       grace: z
         .number()
         .int()
@@ -284,7 +284,7 @@ export const siteSchema = z.strictObject({
         .max(86_400)
         .optional()
         .describe(
-          'Seconds that the mail about a lost real server or back end waits, while its pool has others. That about a paused replica waits too. Default: 300.',
+          'Seconds that the notification about a lost real server or backend waits, while its pool has others. The same delay applies to a paused replica. Default: 300.',
         ),
       memory: z
         .enum(['store', 'output'])
@@ -311,7 +311,7 @@ export const siteSchema = z.strictObject({
     .boolean()
     .default(true)
     .describe(
-      'The generated services share one look at the cluster. With false, each asks the hosts itself.',
+      'The generated services share one snapshot of the cluster. With false, each asks the hosts itself.',
     ),
   monitoring: z
     .array(network)
@@ -337,12 +337,12 @@ export const siteSchema = z.strictObject({
   firewall: z
     .boolean()
     .default(true)
-    .describe('The agents also read the packet filter, if they have the permission.'),
+    .describe('The agents also read the firewall, if they have the permission.'),
   nrpe,
   'notes-url': link
     .optional()
     .describe(
-      'URL of your copy of docs/rules.md, with the folder rules/ beside it. Each service links to its check there.',
+      'URL of your copy of docs/rules.md, with the directory rules/ beside it. Each service links to its check there.',
     ),
   icinga2: z
     .strictObject({

@@ -51,7 +51,7 @@ export const directorsOptions = {
   }),
   'check-nrpe': single(
     { ...file, placeholder: 'PROGRAM' },
-    { help: 'The check_nrpe to use. Default: that in the usual folders of plugins.', section: 'Agents' },
+    { help: 'The check_nrpe to use. Default: that in the usual directories of plugins.', section: 'Agents' },
   ),
 } as const
 

@@ -9,7 +9,7 @@ export const failoverOptions = {
   'leader-script': clusterOptions['leader-script'],
   planned: {
     ...clusterOptions.planned,
-    help: 'This director or real server is in maintenance: what follows from its absence is shown, but does not alarm. Repeatable.',
+    help: 'This director or real server is in maintenance: the effects of its absence are shown, but do not alarm. Repeatable.',
     since: undefined,
   },
   downtimes: { ...clusterOptions.downtimes, since: undefined },

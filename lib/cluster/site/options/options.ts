@@ -56,13 +56,13 @@ const generatedFiles: Kind<Generated> = {
 export const clusterOptions = {
   ...directorsOptions,
   about: single(choice('clients', 'redundancy'), {
-    help: 'Alarm only if clients are hurt, or only if something is broken that they do not feel yet.',
+    help: 'Alarm only if clients are affected, or only if something is broken that does not affect them yet.',
     section: 'Alarms',
     main: true,
     since: '0.5.0',
   }),
   planned: many(text('HOST', 'lvs1'), {
-    help: 'This director or real server is in maintenance: its absence is shown, but only alarms if clients are hurt. Repeatable.',
+    help: 'This director or real server is in maintenance: its absence is shown, but only alarms if clients are affected. Repeatable.',
     section: 'Alarms',
     main: true,
     since: '0.5.0',
@@ -73,7 +73,7 @@ export const clusterOptions = {
     since: '0.5.0',
   }),
   previous: single(previousResults, {
-    help: 'The last results of the services of this question, to find what is new. The generated services use this option.',
+    help: 'The last results of the services with this --about, to find what is new. The generated services use this option.',
     section: 'Alarms',
     since: '0.5.0',
   }),
@@ -88,7 +88,7 @@ export const clusterOptions = {
     since: '0.13.0',
   }),
   alarm: single(integer(2, alarmCount), {
-    help: 'Check nothing, but report the news that --previous has for the service with this number.',
+    help: 'Check nothing, but report the alarm that --previous has for the service with this number.',
     section: 'Alarms',
     since: '0.5.0',
   }),
@@ -290,24 +290,24 @@ export const statusOptions = {
   call: clusterOptions.call,
   since: clusterOptions.since,
   timeout: clusterOptions.timeout,
-  html: single(file, { help: 'Also write the answer to this file, as one web page.', section: 'Output' }),
+  html: single(file, { help: 'Also write the status to this file, as one web page.', section: 'Output' }),
   save: single(file, {
-    help: 'Also save all that this run has learnt, without secrets, for --from.',
+    help: 'Also save a snapshot of the cluster, without secrets, for --from.',
     section: 'Output',
     since: '0.11.0',
   }),
   from: single(file, {
-    help: 'Ask no host, but answer for the moment that --save has written to this file.',
+    help: 'Contact no host, but show the status for the snapshot that --save has written to this file.',
     section: 'Cluster',
     since: '0.11.0',
   }),
   at: single(moment, {
-    help: "Ask no host, but answer for this time from the history: 03:12, 'yesterday 23:50' or '2026-12-28 23:50'.",
+    help: "Contact no host, but show the status for this time from the history: 03:12, 'yesterday 23:50' or '2026-12-28 23:50'.",
     section: 'Cluster',
     since: '0.11.0',
   }),
   history: flag({
-    help: 'Ask no host, but list the incidents that the history has, with their start, end and cause.',
+    help: 'Contact no host, but list the incidents that the history has, with their start, end and cause.',
     section: 'Output',
     since: '0.11.0',
   }),

@@ -38,7 +38,7 @@ export const sharedOption = single(sharing, {
 export function noteAge(seconds: number | undefined, state: State): string[] {
   if (seconds === undefined || state === 'OK') return []
   return [
-    `this result is ${describeAge(Math.ceil(seconds))} old, because the services of a cluster share one look`,
+    `this result is ${describeAge(Math.ceil(seconds))} old, because the services of a cluster share one snapshot`,
   ]
 }
 

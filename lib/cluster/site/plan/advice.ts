@@ -76,7 +76,7 @@ function adviseUnchecked(virtual: VirtualService, vips: readonly string[]): Advi
   if (service.protocol === 'UDP')
     return {
       section: 'services',
-      why: `These UDP services are not checked: ${whyUnasked[findWhyUnasked(virtual)]}. Name a question, or write check: none`,
+      why: `These UDP services are not checked: ${whyUnasked[findWhyUnasked(virtual)]}. Name a query or a datagram to send, or write check: none`,
       lines: [suggestQuestion(key)],
     }
   return service.protocol === 'TCP'

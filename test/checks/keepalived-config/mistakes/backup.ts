@@ -60,7 +60,7 @@ export const backupMistakes: Scenarios = {
     rules: ['backup-unreadable'],
     names: [backupPath],
   },
-  'a folder of backups without that of an include': {
+  'a directory of backups without that of an include': {
     argv: ['--backup', '/backup'],
     probes: probesOf({
       configs: {

@@ -153,7 +153,7 @@ export const hostMistakes: Scenarios = {
     names: [notify],
   },
   'a script that does not exist, with --copy': { argv: ['--copy'], ...withNotify(undefined), state: 'OK' },
-  'a folder in place of a script': {
+  'a directory in place of a script': {
     ...withNotify({ type: 'directory' }),
     state: 'CRITICAL',
     rules: ['script-missing'],
@@ -196,7 +196,7 @@ export const hostMistakes: Scenarios = {
     names: [notify, '0640'],
     hints: [`chmod a+x ${notify}`],
   },
-  'a script in a folder that is a link': {
+  'a script in a directory that is a link': {
     ...withNotify({ direct: '/srv/keepalived/notify' }, `notify ${notify} root`),
     state: 'CRITICAL',
     rules: ['script-linked-folder'],

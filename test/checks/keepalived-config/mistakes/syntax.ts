@@ -155,7 +155,7 @@ export const syntaxMistakes: Scenarios = {
     'include-skipped',
     'web.conf',
   ),
-  'an include of a folder': critical(
+  'an include of a directory': critical(
     including('conf.d', sourceFile('', '/etc/keepalived/conf.d', 'directory')),
     'include-skipped',
     'conf.d',

@@ -112,7 +112,7 @@ function* scenarios(): Generator<readonly [title: string, sources: Sources, vers
   for (const [version, text] of ofVersions) yield [`keepalived ${version}`, sourcesOf(text), version]
   for (const [title, text] of Object.entries(others)) yield [title, sourcesOf(text)]
   yield ['an executable file', { ...sourcesOf(''), main: [sourceFile('keepalived.conf', '', 'executable')] }]
-  yield ['an include that is a folder', including(sourceFile('x.conf', '', 'directory'))]
+  yield ['an include that is a directory', including(sourceFile('x.conf', '', 'directory'))]
   yield ['an include that nobody may read', including(sourceFile('x.conf', '', 'unreadable'))]
   yield ['an include of itself', including(sourceFile('keepalived.conf', ''))]
   yield ['an include of nothing', including()]

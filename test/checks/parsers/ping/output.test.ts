@@ -81,7 +81,7 @@ describe('stderr', () => {
     ['iputils-broadcast', 'denied', /broadcast/],
     ['iputils-route-prohibit-here', 'denied', /route/],
     ['busybox-route-prohibit-here', 'denied', /route/],
-    ['busybox-firewall-here', 'denied', /packet filter/],
+    ['busybox-firewall-here', 'denied', /firewall/],
     ['iputils-no-route-here', 'unreachable', /Network is unreachable/],
     ['busybox-no-route-here', 'unreachable', /Network is unreachable/],
     ['iputils-no-route-here-ipv6', 'unreachable', /Network is unreachable/],

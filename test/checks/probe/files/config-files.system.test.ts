@@ -28,7 +28,7 @@ need('root')('a user without permission', () => {
     })
   })
 
-  test('gets the command for a closed folder first', () => {
+  test('gets the command for a closed directory first', () => {
     using folder = makeFolder()
     chmodSync(folder.path, 0o755)
     mkdirSync(`${folder.path}/closed/deep`, { recursive: true })
@@ -79,7 +79,7 @@ need('root')('files that other users can change', () => {
     )
   })
 
-  test('the folders on the way to the target of a link count too', () => {
+  test('the directories on the way to the target of a link count too', () => {
     using folder = makeFolder()
     mkdirSync(`${folder.path}/app`)
     folder.write('app/check', '')
@@ -98,7 +98,7 @@ need('root')('files that other users can change', () => {
     expect(describeFile(path)).toMatchObject({ value: { changeable: [{ path, group: 50 }] } })
   })
 
-  test('the path without links to folders', () => {
+  test('the path without links to directories', () => {
     using folder = makeFolder()
     mkdirSync(`${folder.path}/app`)
     folder.write('app/check', '')
@@ -119,7 +119,7 @@ need('root')('files that other users can change', () => {
     expect(describeFile('/proc/self/ns/net')).toMatchObject({ ok: true })
   })
 
-  test('a file in a closed folder is denied, not missing', () => {
+  test('a file in a closed directory is denied, not missing', () => {
     using folder = makeFolder()
     const path = folder.write('check', '')
     process.seteuid?.(65_534)

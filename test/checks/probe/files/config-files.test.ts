@@ -153,7 +153,7 @@ describe('includes', () => {
     expect(includedBy(folder.path, pattern)).toEqual([])
   })
 
-  test('are relative to the folder of the including file', () => {
+  test('are relative to the directory of the including file', () => {
     using folder = makeFolder()
     mkdirSync(`${folder.path}/sub`)
     folder.write('keepalived.conf', 'include sub/a.conf\n')

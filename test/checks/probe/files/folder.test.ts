@@ -19,7 +19,7 @@ test('more names than the limit are a failure, not a shorter list', () => {
 })
 
 test.each([
-  ['a missing folder', '/no/such/folder'],
+  ['a missing directory', '/no/such/folder'],
   ['a file', '/etc/hosts'],
 ])('%s is missing', (_, path) => {
   const text = expect.stringContaining(`'${path}'`)

@@ -8,7 +8,7 @@ import { makeFolder } from '../../../support/temporary.ts'
 // No file mode stops root from listing a folder.
 vi.mock('node:fs', { spy: true })
 
-test('a folder that cannot be listed is a gap, but a missing one is not', async () => {
+test('a directory that cannot be listed is a gap, but a missing one is not', async () => {
   using folder = makeFolder()
   process.env.LVS_CHECKS_CACHE = folder.path
   const gaps: string[] = []

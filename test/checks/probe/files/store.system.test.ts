@@ -72,7 +72,7 @@ need('netns', 'nrpe')('the store', () => {
     expect(await host.shell(`find ${common} /run/kept -type f -perm /007`)).toBe('/run/kept\n')
   })
 
-  test('reads the folder of 0.10.0, but nothing that a member of its group has put there', async () => {
+  test('reads the directory of 0.10.0, but nothing that a member of its group has put there', async () => {
     await using host = await makeBareHost()
     const [id, group] = (await host.shell('id -u nagios; id -g nagios')).trim().split('\n')
     await host.shell(`install -d -m 2775 -g nagios ${common}; cd ${common}; mkdir user-${id}
@@ -92,12 +92,12 @@ need('netns', 'nrpe')('the store', () => {
     expect(await host.shell(`stat -c %a ${common}`)).toBe('3775\n')
   })
 
-  test('names a fix that works if another user has taken the folder, and loses nothing on a full disk', async () => {
+  test('names a fix that works if another user has taken the directory, and loses nothing on a full disk', async () => {
     await using host = await makeBareHost()
     await host.shell('install -d -o nobody -m 777 /var/tmp/lvs-checks-$(id -u nagios)')
     const refused = await call(host, 'nagios', "await store.write('look', 'first')")
     expect(refused.text).toMatch(
-      /user-\d+: no such folder; \/var\/tmp\/lvs-checks-\d+: another user controls it$/,
+      /user-\d+: no such directory; \/var\/tmp\/lvs-checks-\d+: another user controls it$/,
     )
     await host.shell(`umask 077; ${refused.hint[0].command}`)
     const code = `[(await store.write('look', 'first')).ok, (await store.write('look', 'x'.repeat(100_000))).text, await read('look')]`

@@ -24,7 +24,7 @@ test('writes, lists, reads and removes', async () => {
   expect(await store.read('look-a', 2)).toMatchObject({ kind: 'missing' })
 })
 
-test('stays in its folder, and reads neither links, nor FIFOs, nor the empty files of a power loss', async () => {
+test('stays in its directory, and reads neither links, nor FIFOs, nor the empty files of a power loss', async () => {
   mkdirSync(own, 0o700)
   symlinkSync(folder.write('outside', 'text'), `${own}/link`)
   execFileSync('mkfifo', [`${own}/fifo`])

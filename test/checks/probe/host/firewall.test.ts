@@ -50,7 +50,7 @@ function hostWith(
 }
 
 describe('a program runs only if the kernel has its tables', () => {
-  test('no packet filter at all', async () => {
+  test('no firewall at all', async () => {
     const { asked, read } = hostWith({ '/proc/modules': 'ip_vs 163840 0 - Live 0x0\n' }, { nft: said('{}') })
     expect(await read()).toEqual(success({ asked: [], ruleset: [] }))
     expect(asked).toEqual(['tc qdisc show'])
@@ -137,7 +137,7 @@ describe('a program runs only if the kernel has its tables', () => {
     })
     expect(asked.at(-1)).toMatch(/^sudo -n \S+timeout -k 0.1 60 \S*nft -j list ruleset$/)
   })
-  test('an unknown format is a failure, not an empty packet filter', async () => {
+  test('an unknown format is a failure, not an empty firewall', async () => {
     expect(await hostWith({}, { nft: said('nonsense') }).read()).toMatchObject({
       ok: false,
       kind: 'malformed',
@@ -258,7 +258,7 @@ test.each([
   ['CapEff:\t0000000000000000\n', false],
   ['CapEff:\t00000000a80425fb\n', false],
   ['', false],
-])('%j allows reading packet filters: %s', async (text, may) => {
+])('%j allows reading firewalls: %s', async (text, may) => {
   const readFile = () => Promise.resolve(success(Buffer.from(`Name:\tnode\n${text}`)))
   expect(await mayAdminister({ ...world, readFile })).toBe(may)
 })

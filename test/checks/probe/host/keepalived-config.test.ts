@@ -61,7 +61,7 @@ describe('a running keepalived', () => {
     )
   })
 
-  test('a relative path needs the folder of its start', async () => {
+  test('a relative path needs the directory of its start', async () => {
     const processes = { 29: keepalived('-f ../a.conf') }
     const files = { '/proc/29/environ': 'OLDPWD=/\0PWD=/srv/lvs\0', '/srv/a.conf': '' }
     expect(await locate({ processes, files })).toBe('process /srv/a.conf 29')
@@ -81,7 +81,7 @@ describe('a process does not choose the file', () => {
     ['of a user', { user: 1000 }, {}],
     ['in the container of a user', { depth: 2, user: 1000 }, {}],
     [
-      'of a user with another root folder',
+      'of a user with another root directory',
       { user: 1000 },
       { '/proc/29/mountinfo': '1 0 0:40 / / rw - overlay overlay rw\n' },
     ],

@@ -168,7 +168,7 @@ describe('after a rotation', () => {
     expect(await read({ log: row(5, 'crash'), 'log.1.gz': [broken, 16] })).toMatchObject(found)
   })
 
-  test('olddir of logrotate names the folder of the rotated files', async () => {
+  test('olddir of logrotate names the directory of the rotated files', async () => {
     using archive = makeFolder()
     utimesSync(archive.write('log.1', crashed), new Date(now), new Date(now))
     const config = Buffer.from(`/var/log/log {\n  # olddir x\n  olddir "${archive.path}"\n}\n`)
@@ -183,7 +183,7 @@ describe('after a rotation', () => {
     expect(await readAfter(24 * 60 + 1)).toMatchObject({ value: { completeSince: now - 5 * minute } })
   })
 
-  test('a link leads to the folder of the rotated files', async () => {
+  test('a link leads to the directory of the rotated files', async () => {
     using folder = makeFolder()
     folder.write('0.log.20261125-095900', crashed)
     const file = join(folder.path, 'link')

@@ -144,7 +144,7 @@ function withOwnLog(): Keepalived {
   return { ...running, arguments: { isErrand: false, ownLog: true } }
 }
 
-test('a folder has space, and a socket may be missing', async () => {
+test('a directory has space, and a socket may be missing', async () => {
   using folder = makeFolder()
   expect(await world.describeSpace(folder.path)).toMatchObject({
     ok: true,

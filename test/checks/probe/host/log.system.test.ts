@@ -70,7 +70,7 @@ need('journald', 'setpriv')('a journal written by journald', () => {
     expect(await ask(asNobody)).toMatchObject({ ok: false, kind: 'denied' })
   })
 
-  test('a missing folder is a failure', async () => {
+  test('a missing directory is a failure', async () => {
     const outcome = await within(5, until =>
       readLog({ ...request, journal: join(journal.path, 'none') }, world, until),
     )

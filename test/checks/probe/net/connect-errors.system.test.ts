@@ -35,7 +35,7 @@ need(
     ['fe80::66%eth0', 80, 'accepts a connection'],
     [hosts.x[4], 81, 'connection refused'],
     [hosts.x[4], 82, 'no answer'],
-    [hosts.x[6], 83, 'a router or firewall on the way forbids'],
+    [hosts.x[6], 83, 'a router or firewall on the path forbids'],
     [hosts.x[6], 84, 'a router has no route'],
     ['198.51.100.1', 80, 'this host has no route'],
     ['203.0.113.1', 80, 'no route to host'],

@@ -102,7 +102,7 @@ describe('a program that cannot run', () => {
       hint: hintWith(`ls -l ${path}`),
     })
   })
-  test('a folder is denied', async () => {
+  test('a directory is denied', async () => {
     expect(await runCommand('/usr', [], deadlineOf())).toMatchObject({ ok: false, kind: 'denied' })
   })
   test.each([

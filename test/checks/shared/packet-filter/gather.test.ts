@@ -9,8 +9,8 @@ const missing = failure('missing', 'it does not exist')
 
 test.each([
   ['nft prints no rules', '{"nftables": []}', []],
-  ['the output of nft is cut', '{"nftables": [', ['the packet filter']],
-  ['nft is missing', undefined, ['a part of the packet filter']],
+  ['the output of nft is cut', '{"nftables": [', ['the firewall']],
+  ['nft is missing', undefined, ['a part of the firewall']],
 ])('as root without --firewall: %s', async (_, stdout, expected) => {
   const subjects: string[] = []
   const probes: Probes = {
@@ -27,5 +27,5 @@ test.each([
         : missing,
   }
   await within(5, deadline => gatherPacketFilter(false, probes, deadline))
-  expect(subjects.filter(each => each.endsWith('packet filter'))).toEqual(expected)
+  expect(subjects.filter(each => each.endsWith('firewall'))).toEqual(expected)
 })

@@ -240,7 +240,7 @@ describe('adverts', () => {
     })
   })
 
-  test('a packet filter in one direction stays hidden until the roles change', () => {
+  test('a firewall in one direction stays hidden until the roles change', () => {
     const situation = alter(start(tracked('weight -60')), 'lvs1', { deafTo: ['lvs2'] })
     expect(follow(situation, fails)).toMatchObject({
       before: ['lvs1'],

@@ -151,13 +151,10 @@ test.each<Row>([
   expect(await ask(protocol, behaviour, ...argv)).toMatch(expected)
 })
 
-test.each(['postgresql', 'mysql', 'redis', 'smtp'])(
-  '%s behind a proxy without a back end',
-  async protocol => {
-    const output: string = await ask(protocol, behaviours.closesAtOnce, '--output', 'json')
-    expect(output).toMatch(/"rule": ?"broken-off"/)
-  },
-)
+test.each(['postgresql', 'mysql', 'redis', 'smtp'])('%s behind a proxy without a backend', async protocol => {
+  const output: string = await ask(protocol, behaviours.closesAtOnce, '--output', 'json')
+  expect(output).toMatch(/"rule": ?"broken-off"/)
+})
 
 test.each([
   ['is sent over TLS', [], /UNKNOWN .*Access denied/, true],

@@ -10,7 +10,7 @@ function makeDirector(behave: Behaviour, more: Partial<Director> = {}, rate = 8,
   return Object.assign(new Director(rate, seed), { behave }, more)
 }
 
-describe('the first look finds a real server', () => {
+describe('the first snapshot finds a real server', () => {
   const faults: Record<string, readonly [Behaviour, string, Partial<Director>?]> = {
     'that needs 4 s': [({ server }) => server === 1 && { seconds: 4 }, 'web2 slow 4000'],
     'that needs 4 s, with persistence': [

@@ -119,7 +119,7 @@ describe.each(takeSample<Source>(['counters', 'log'], 2))('the judge of %s', sou
     expect(countAlarms(await clients.looks(10, 60))).toBeGreaterThanOrEqual(9)
   })
 
-  test('proves no long time for a burst that two looks see', async () => {
+  test('proves no long time for a burst that two snapshots see', async () => {
     const clients = await start(source, 10)
     clients.wait(45)
     clients.behave = failing(1)

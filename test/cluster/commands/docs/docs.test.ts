@@ -27,7 +27,7 @@ test('a topic that is part of a page prints only its section', () => {
   expect(stdout).toContain('### How it chooses a check')
 })
 
-test('lists the pages of the first folder that contains the manual', () => {
+test('lists the pages of the first directory that contains the manual', () => {
   using other = makeFolder()
   other.write('setup.md', 'The page of another program.')
   const { stdout } = showDocs([], [other.path, manual])

@@ -34,7 +34,7 @@ const listen = (path: string): string =>
 const wasAsked = async (host: BootedHost): Promise<boolean> =>
   (await host.run(['test', '-e', '/tmp/asked'])).exitCode === 0
 
-need(...pairNeeds, 'backEnds')('the door', () => {
+need(...pairNeeds, 'backEnds')('the privileged helper', () => {
   // The tests of a group share their hosts. Each one undoes its changes.
   describe('of a pair with HAProxy', { timeout: 600_000 }, () => {
     let pair: Pair
@@ -60,7 +60,7 @@ need(...pairNeeds, 'backEnds')('the door', () => {
       const asRoot = await pair.runStatus(['--ssh-option', 'User=root'])
       const { stdout, exitCode, look } = await pair.askStatus([])
       await d1.shell('nft delete table inet wall')
-      expect(stdout).toMatch(/^shop is CRITICAL: .*the packet filter blocks port 443/)
+      expect(stdout).toMatch(/^shop is CRITICAL: .*the firewall blocks port 443/)
       expect([exitCode, stdout.split('\n')[0]]).toEqual([asRoot.exitCode, asRoot.stdout.split('\n')[0]])
       expect(stdout).not.toMatch(/not checked|statistics/)
       expect(JSON.stringify(look)).not.toContain(password)
@@ -99,11 +99,11 @@ need(...pairNeeds, 'backEnds')('the door', () => {
       [['door', '--open'], 'only runs the agent'],
     ])('its own user cannot send %j', async (words, reason) => {
       expect(await knock(d1, 'lvs-checks', words)).toMatch(
-        new RegExp(`^LVS DOOR UNKNOWN - the door ${reason}.*\n\x003$`),
+        new RegExp(`^LVS DOOR UNKNOWN - the privileged helper ${reason}.*\n\x003$`),
       )
     })
 
-    test('a look needs the permission of both the key and the door for a further option', async () => {
+    test('a snapshot needs the permission of both the key and the privileged helper for a further option', async () => {
       const option = 'log=/var/log/vrrp.log'
       const open = 'lvs-checks door --open --user lvs-checks'
       const look = `check_lvs_cluster --agent -t 60 --call "check_lvs_director --${option}" --call check_keepalived_config`
@@ -207,30 +207,30 @@ need(...pairNeeds, 'backEnds')('the door', () => {
       expect(output).toMatch(
         /not checked: [\s\S]*another user than root may change \/etc\/haproxy\/haproxy.cfg/,
       )
-      expect(output).toMatch(/^LVS REALSERVER UNKNOWN - the door .* may change \/etc\/haproxy/)
+      expect(output).toMatch(/^LVS REALSERVER UNKNOWN - the privileged helper .* may change \/etc\/haproxy/)
       expect(output).toMatch(/not checked: .*the changed files of HAProxy/)
-      expect(report).toMatch(/WARNING - the door stays closed for HAProxy/)
+      expect(report).toMatch(/WARNING - the privileged helper is not used for HAProxy/)
     })
 
-    test('a keepalived.conf that a user may write closes the door', async () => {
+    test('a keepalived.conf that a user may write closes the privileged helper', async () => {
       await d1.shell(`chown nobody ${keepalivedFile}`)
       const output: string = await agent('check_keepalived_config')
       const report: string = await d1.shell('lvs-checks permissions --ssh || true')
       await d1.shell(`chown root ${keepalivedFile}`)
       expect(output).toMatch(
-        /^KEEPALIVED CONFIG UNKNOWN - the door .* may change \/etc\/keepalived\/keepalived.conf/,
+        /^KEEPALIVED CONFIG UNKNOWN - the privileged helper .* may change \/etc\/keepalived\/keepalived.conf/,
       )
       expect(output).toContain('as user lvs-checks: permission denied')
       expect(report).toContain(
-        `WARNING - the door stays closed, because another user than root may change ${keepalivedFile}`,
+        `WARNING - the privileged helper is not used, because another user than root may change ${keepalivedFile}`,
       )
     })
 
-    test('a stopped door is one fault of the cluster, and its hint ends it', async () => {
+    test('a stopped privileged helper is one fault of the cluster, and its hint ends it', async () => {
       await d1.shell('systemctl stop lvs-checks-door@lvs-checks')
       const { stdout, exitCode } = await pair.runStatus([])
       await d1.shell(/lvs-checks door --open .*/.exec(stdout)?.[0] ?? 'false')
-      expect(stdout).toMatch(/^shop is UNKNOWN: .*The door on d1 fails: it is not running/)
+      expect(stdout).toMatch(/^shop is UNKNOWN: .*The privileged helper on d1 fails: it is not running/)
       expect(stdout).not.toContain('fault 2')
       expect(exitCode).toBe(3)
       expect(await agent('check_keepalived_config')).toMatch(/^KEEPALIVED CONFIG OK/)
@@ -243,7 +243,7 @@ need(...pairNeeds, 'backEnds')('the door', () => {
       expect(await agent('check_keepalived_config')).toMatch(/^KEEPALIVED CONFIG OK/)
     })
 
-    test('it is refused if a user may change the folder of the program', async () => {
+    test('it is refused if a user may change the directory of the program', async () => {
       await d1.shell('chown nobody /usr/lib/nagios')
       const refusal = await d1.run(['lvs-checks', 'door', '--open', '--user', 'daemon'])
       const output: string = await agent('check_keepalived_config')
@@ -252,7 +252,9 @@ need(...pairNeeds, 'backEnds')('the door', () => {
         exitCode: 3,
         stdout: expect.stringMatching(/refused, .* \/usr\/lib\/nagios\n$/),
       })
-      expect(output).toMatch(/UNKNOWN - the door .* may change \/usr\/lib\/nagios [\s\S]*permission denied/)
+      expect(output).toMatch(
+        /UNKNOWN - the privileged helper .* may change \/usr\/lib\/nagios [\s\S]*permission denied/,
+      )
       await d1.shell('lvs-checks door --open --user lvs-checks')
       expect(await agent('check_keepalived_config')).toMatch(/^KEEPALIVED CONFIG OK/)
     })
@@ -271,7 +273,7 @@ need(...pairNeeds, 'backEnds')('the door', () => {
       expect(
         [...old.symmetricDifference(now)].filter(line => !/lvs-checks-(?:door|reader)/.test(line)),
       ).toEqual([])
-      expect(await m.shell(open)).toBe('LVS DOOR OK - the door for daemon is open\n')
+      expect(await m.shell(open)).toBe('LVS DOOR OK - the privileged helper for daemon is open\n')
       await m.shell('lvs-checks door --close --user daemon')
       expect(await describeHost()).toBe(before)
     })

@@ -8,9 +8,9 @@ const vip = '192.0.2.10'
 const check = `check_lvs_realserver --local-service ${vip}:80`
 const unit = 'lvs-checks-door@agent'
 const block = `INPUT -p tcp -d ${vip} --dport 80 -j DROP`
-const blocked = /^LVS REALSERVER CRITICAL - the packet filter blocks port 80/
+const blocked = /^LVS REALSERVER CRITICAL - the firewall blocks port 80/
 const lost = (reason: string) =>
-  new RegExp(`^LVS REALSERVER UNKNOWN - the door on this host fails: ${reason}`)
+  new RegExp(`^LVS REALSERVER UNKNOWN - the privileged helper on this host fails: ${reason}`)
 
 const director = `printf 'vrrp_instance WEB {\\n interface eth0\\n virtual_router_id 51\\n virtual_ipaddress {\\n ${vip}\\n }\\n}\\n' >/etc/keepalived/keepalived.conf
 echo 'server { listen 80; location / { proxy_pass http://127.0.0.1:8001; } } server { listen 8001; }' >/etc/nginx/sites-enabled/default
@@ -24,7 +24,7 @@ iptables -A ${block}`
 const occupy = (count: number, line: string) =>
   `perl -MIO::Socket::UNIX -e '@s = map { IO::Socket::UNIX->new("/run/lvs-checks-door/$<") } 1..${count}; system shift' '${line}'`
 
-need(...bootNeeds, 'debian11')('a port that the packet filter blocks', () => {
+need(...bootNeeds, 'debian11')('a port that the firewall blocks', () => {
   // The tests of a system share their host. Each one undoes its changes.
   describe.each(['debian-11', 'debian-12'] as const)('on %s', { timeout: 600_000 }, system => {
     const network = new Network(systemd, { d1: '192.0.2.2' })
@@ -52,7 +52,7 @@ need(...bootNeeds, 'debian11')('a port that the packet filter blocks', () => {
       await until('the end of the queue', isBack, 300)
     })
 
-    test('a door that has not started is UNKNOWN, unless it would not allow the call', async () => {
+    test('a privileged helper that has not started is UNKNOWN, unless it would not allow the call', async () => {
       await host.shell(
         `systemctl stop ${unit}; rm -r /run/lvs-checks-door; cp /etc/keepalived/keepalived.conf /tmp/new.conf`,
       )
@@ -60,8 +60,7 @@ need(...bootNeeds, 'debian11')('a port that the packet filter blocks', () => {
       const others = [await ask(`${check} --config /tmp/new.conf`), await ask(check, 'nobody')]
       await follow(output)
       expect(output).toMatch(lost('it is not running'))
-      for (const each of others)
-        expect(each).toMatch(/^LVS REALSERVER OK - .*not checked: .*the packet filter/)
+      for (const each of others) expect(each).toMatch(/^LVS REALSERVER OK - .*not checked: .*the firewall/)
       expect(await ask()).toMatch(blocked)
     })
 
@@ -72,7 +71,7 @@ need(...bootNeeds, 'debian11')('a port that the packet filter blocks', () => {
       expect(output).toMatch(lost('another user than root may change /usr/sbin/nft'))
     })
 
-    test('a frozen door is UNKNOWN, and recovers by itself', async () => {
+    test('a frozen privileged helper is UNKNOWN, and recovers by itself', async () => {
       await host.shell(`systemctl kill -s STOP ${unit}`)
       expect(await ask()).toMatch(lost('it has not reacted'))
       await until('the restart', async () => blocked.test(await ask()) || undefined, 180)
@@ -94,7 +93,7 @@ need(...bootNeeds, 'debian11')('a port that the packet filter blocks', () => {
       expect(await show('MainPID')).toBe(`${pid}\n`)
     })
 
-    test('the next user with the same number does not inherit the door, and root can close it', async () => {
+    test('the next user with the same number does not inherit the privileged helper, and root can close it', async () => {
       await host.shell(
         'useradd -u 4000 gone; lvs-checks door --open --user gone; userdel gone; useradd -u 4000 next',
       )
@@ -107,7 +106,7 @@ need(...bootNeeds, 'debian11')('a port that the packet filter blocks', () => {
       expect(await ask()).toMatch(blocked)
     })
 
-    test('the door tests changed files of nginx, and nothing reaches its log', async () => {
+    test('the privileged helper tests changed files of nginx, and nothing reaches its log', async () => {
       await host.shell(
         `iptables -D ${block}; sleep 1; echo 'proxy_buffering off;' >/etc/nginx/conf.d/new.conf`,
       )

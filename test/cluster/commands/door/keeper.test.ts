@@ -23,7 +23,8 @@ test('root runs five short files and its entry, and docs/security.md names them'
   const read = (path: string) => readFileSync(join(root, path), 'utf8')
   expect(files).toHaveLength(5)
   expect(files.filter(each => !read('docs/security.md').includes(each))).toEqual([])
-  expect(files.map(read).join('').trimEnd().split('\n').length).toBeLessThan(350)
+  const lines = files.flatMap(file => read(file).split('\n'))
+  expect(lines.filter(line => !/^\s*(?:$|\/\/|\/?\*)/.test(line)).length).toBeLessThan(300)
 })
 
 describe('the fixed commands', () => {

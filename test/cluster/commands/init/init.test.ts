@@ -55,7 +55,7 @@ const read = (path: string): Site => readSite(readFileSync(path, 'utf8'), path)
 const pair = ['127.0.0.2', '127.0.0.3', '--ssh']
 
 describe('lvs-checks init', () => {
-  test('writes the site file of a cluster to a new folder, for everybody to read', async () => {
+  test('writes the site file of a cluster to a new directory, for everybody to read', async () => {
     using parent = makeFolder()
     const folder = join(parent.path, 'etc/lvs-checks')
     const words = ['admin@127.0.0.2', '127.0.0.3', '--ssh', '--ssh-option', 'Port=2222', '--cluster', 'shop']
@@ -107,7 +107,7 @@ describe('lvs-checks init', () => {
   test.each([
     [
       ['127.0.0.2', '127.0.0.4', '--ssh'],
-      /127\.0\.0\.4 does not describe itself by ssh: connection refused\n.*ssh/,
+      /127\.0\.0\.4 does not report its configuration by ssh: connection refused\n.*ssh/,
     ],
     [['127.0.0.2'], /by NRPE: check_nrpe is not installed.*\n.*--ssh --nrpe/],
     [[config, '--ssh'], /is a file, expected the host name/],

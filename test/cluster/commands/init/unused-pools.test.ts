@@ -62,7 +62,7 @@ test.each([
   ['192.0.2.21:6443', []],
   ['192.0.2.2:8443', []],
 ])(
-  'a proxy on port 8443 with the server %s makes these ports of a director back ends: %j',
+  'a proxy on port 8443 with the server %s makes these ports of a director backends: %j',
   (address, ports) => {
     const director = { name: 'cp1', addresses: ['192.0.2.2'], description: undefined }
     expect([...listBackEndPorts([pool('api', 8443, { address })], [director])]).toEqual(ports)

@@ -50,7 +50,7 @@ test('replaces the links of an older version, keeps other files, and can run aga
   expect(contentOf(folder.path)).toEqual({ ...linked, check_http: 'not ours' })
 })
 
-test('names a folder that keeps the user of Nagios from the program', () => {
+test('names a directory that keeps the user of Nagios from the program', () => {
   using folder = makeFolder()
   const run = () => installLinks([folder.path], names, join(folder.path, 'lvs-checks')).stdout
   const text = `'${folder.path}', which is closed to other users`
@@ -78,7 +78,7 @@ describe('changes nothing if', () => {
     expect(contentOf(folder.path)).toEqual({ check_vip_service: '-> /usr/bin/true' })
   })
 
-  test('a folder has the name of a check', () => {
+  test('a directory has the name of a check', () => {
     using folder = makeFolder()
     mkdirSync(join(folder.path, 'check_vip_ping'))
     expect(install(folder.path).exitCode).toBe(3)

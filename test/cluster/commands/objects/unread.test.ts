@@ -5,7 +5,7 @@ import { within } from '../../../support/deadline.ts'
 import { sourceOf } from '../../../support/plan.ts'
 import { makeFolder } from '../../../support/temporary.ts'
 
-test('a copy without its folder: the patterns that match nothing', async () => {
+test('a copy without its directory: the patterns that match nothing', async () => {
   using folder = makeFolder()
   folder.write('web.inc', '')
   const path = folder.write('lvs1.conf', 'include conf.d/*.conf\ninclude *.inc\n')

@@ -192,7 +192,7 @@ const situations: Readonly<Record<string, Situation>> = {
     state: 'UNKNOWN',
     names: [`DIR/${ours}`],
   },
-  'a folder is a link': {
+  'a directory is a link': {
     call: 'icinga2 DIR/lvs1.conf -o DIR/out',
     site: 'icinga2: { zone: shop }',
     before: folder => {
@@ -211,8 +211,12 @@ const situations: Readonly<Record<string, Situation>> = {
     state: 'UNKNOWN',
     names: ['DIR/out/lvs-commands.cfg'],
   },
-  'the folder does not exist': { call: `${nagios} -o DIR/no`, state: 'UNKNOWN', names: ['DIR/no'] },
-  'the folder is a file': { call: `${nagios} -o DIR/lvs1.conf`, state: 'UNKNOWN', names: ['DIR/lvs1.conf'] },
+  'the directory does not exist': { call: `${nagios} -o DIR/no`, state: 'UNKNOWN', names: ['DIR/no'] },
+  'the directory is a file': {
+    call: `${nagios} -o DIR/lvs1.conf`,
+    state: 'UNKNOWN',
+    names: ['DIR/lvs1.conf'],
+  },
 
   'a dashboard': { call: 'grafana -o DIR/out', state: 'OK', names: ['1 file', 'dashboard'] },
   'a dashboard is up to date': {
@@ -242,7 +246,7 @@ const situations: Readonly<Record<string, Situation>> = {
     state: 'UNKNOWN',
     names: ['site file'],
   },
-  'a folder of node_exporter for Nagios': {
+  'a directory of node_exporter for Nagios': {
     call: `${nagios} --textfile-folder /srv/metrics`,
     state: 'UNKNOWN',
     names: ['--textfile-folder'],
@@ -277,7 +281,7 @@ const situations: Readonly<Record<string, Situation>> = {
     names: ['--config-id'],
   },
   'an invalid cluster name': { call: `${nagios} --cluster a/b`, state: 'UNKNOWN', names: ['a/b'] },
-  '--check without a folder': { call: `${nagios} --check`, state: 'UNKNOWN', names: ['-o'] },
+  '--check without a directory': { call: `${nagios} --check`, state: 'UNKNOWN', names: ['-o'] },
 
   'invalid YAML': { call: nagios, site: 'cluster: [', state: 'UNKNOWN', names: ['DIR/site.yaml:2:1'] },
   'a tab in YAML': {

@@ -22,7 +22,7 @@ function commandsFor(lacks: Partial<Lacks>): string[] {
   return stdout.split('\n').filter(line => line !== '' && !line.startsWith('#'))
 }
 
-test('bare Debian: one line installs programs, one opens the door, and no file changes', () => {
+test('bare Debian: one line installs programs, one opens the privileged helper, and no file changes', () => {
   const lacks: Lacks = {
     ...nothing,
     programs: ['arping'],
@@ -31,9 +31,9 @@ test('bare Debian: one line installs programs, one opens the door, and no file c
   }
   expect(renderReport(lacks, debian, 4)).toEqual({
     exitCode: 1,
-    stdout: `# LVS PERMISSIONS WARNING - the door is not open for all checks of nagios (and 2 more)
-# the door is not open for all checks of nagios. Without it, they may miss the log, the packet filter, limits of IPVS, open files, and the statistics and errors of a proxy.
-# nagios cannot read /etc/keepalived/keepalived.conf. The door changes none of these files.
+    stdout: `# LVS PERMISSIONS WARNING - the privileged helper is not enabled for all checks of nagios (and 2 more)
+# the privileged helper is not enabled for all checks of nagios. Without it, they may miss the log, the firewall, limits of IPVS, open files, and the statistics and errors of a proxy.
+# nagios cannot read /etc/keepalived/keepalived.conf. The privileged helper changes none of these files.
 # arping is not installed. Without this, the checks do not see whether a second host answers for a VIP.
 # Run these commands as root, or pipe this output to sh.
 apt-get install -y iputils-arping </dev/null
@@ -50,8 +50,10 @@ test('nothing is missing', () => {
   })
 })
 
-test('a door that stays closed is a problem without a command', () => {
-  const refusals = ['the door is refused, because another user than root may change /opt/checks']
+test('a privileged helper that stays closed is a problem without a command', () => {
+  const refusals = [
+    'the privileged helper does not start, because another user than root may change /opt/checks',
+  ]
   expect(renderReport({ ...nothing, refusals }, debian, 4).stdout).toMatch(/WARNING - .*\/opt\/checks\n/)
   expect(commandsFor({ refusals })).toEqual([])
 })

@@ -65,7 +65,7 @@ async function killDuringLook(monitor: BootedHost): Promise<void> {
     kill -KILL $(systemctl show --value -p MainPID ${unit})`)
 }
 
-need(...bootNeeds, 'debian13')('if serve is killed during a look', () => {
+need(...bootNeeds, 'debian13')('if serve is killed during a snapshot', () => {
   test.concurrent.for([
     { name: 'Nagios', system: nagios, duringAlarm: [] },
     // Icinga gets no answer for the look. A service that already alarms has no retries.

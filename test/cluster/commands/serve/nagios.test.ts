@@ -18,7 +18,7 @@ describe('lvs-checks serve', () => {
     expect(Number(/^TimeoutStopSec=(\d+)$/m.exec(unit)?.[1]) * 1000).toBeGreaterThan(busyMs + maxGoodbyeMs)
   })
 
-  test('reports a folder that cannot be made', async () => {
+  test('reports a directory that cannot be made', async () => {
     expect(await runBinary('lvs-checks', ['serve', '--folder', '/proc/lvs-checks'])).toMatchObject({
       exitCode: 3,
       stdout: expect.stringContaining("cannot use '/proc/lvs-checks'"),

@@ -131,7 +131,7 @@ need('sshd', 'root')('the kept connections of serve', () => {
     expect([listSockets(), connections.count]).toEqual([[], 0])
   })
 
-  test('a folder that cannot have a socket costs no result', async () => {
+  test('a directory that cannot have a socket costs no result', async () => {
     const { findServer, logged } = await prepare({ sockets: 'long'.repeat(30) })
     expect(await findServer()).not.toBe(await findServer())
     expect(logged).toEqual([expect.stringContaining('each check logs in')])

@@ -105,13 +105,13 @@ describe('lvs-checks status on a monitoring host', () => {
     expect(stdout).toMatch(/^LVS STATUS UNKNOWN - --planned: unknown host 'mx9'/)
   })
 
-  test('an unreadable folder is UNKNOWN, with the way out', async () => {
+  test('an unreadable directory is UNKNOWN, with the way out', async () => {
     const listFolder: Probes['listFolder'] = (path, limit) =>
       path.includes('lvs-test-')
-        ? Promise.resolve(failure('denied', 'cannot read the folder'))
+        ? Promise.resolve(failure('denied', 'cannot read the directory'))
         : monitor.listFolder(path, limit)
     const { exitCode, stdout } = await status({}, [], { ...monitor, listFolder })
-    expect([exitCode, stdout]).toEqual([3, expect.stringMatching(/cannot read the folder\n.*as root/)])
+    expect([exitCode, stdout]).toEqual([3, expect.stringMatching(/cannot read the directory\n.*as root/)])
   })
 
   test('a director answers about itself, and mentions its site files', async () => {

@@ -79,7 +79,7 @@ function makeHost(files: Map<string, string> = new Map()) {
 }
 
 describe('recording', () => {
-  test('keeps only the looks around each change, without secrets', async () => {
+  test('keeps only the snapshots around each change, without secrets', async () => {
     const { files } = await makeHost().play('oooossssoooo')
     const texts = [...files.values()]
     const minutes = texts.map(each => (JSON.parse(each).look.ended - night) / minute)
@@ -121,7 +121,7 @@ describe('recording', () => {
     ])
     expect(incidents.at(-1).start).toBe(new Date(night + 259 * minute).toISOString())
     expect(gaps).toContainEqual(expect.objectContaining({ reason: 'removed' }))
-    expect((await host.at('03:20')).stdout).toMatch(/UNKNOWN: no look covers .* were removed/)
+    expect((await host.at('03:20')).stdout).toMatch(/UNKNOWN: no snapshot covers .* were removed/)
   })
 
   test('large looks stay within the limit of bytes', async () => {
@@ -154,10 +154,12 @@ describe('--at', () => {
     ['03:06:40', 'CRITICAL', '03:06:10'],
     ['03:07', 'CRITICAL', '03:06:10'],
     ['03:08', 'OK', '03:07:10'],
-  ])('%s is %s, from the look of %s', async (time, state, look) => {
+  ])('%s is %s, from the snapshot of %s', async (time, state, look) => {
     const host = await makeHost().play('oooosssoooo')
     const [first, second] = (await host.at(time)).stdout.split('\n')
-    expect(first).toBe(`This is the answer for ${day} ${time}, from the look of ${look}. No host was asked.`)
+    expect(first).toBe(
+      `This is the status at ${day} ${time}, from the snapshot of ${look}. No host was contacted.`,
+    )
     expect(second).toContain(`shop is ${state}:`)
   })
 
@@ -175,7 +177,7 @@ describe('--at', () => {
     ['02:50', /begins later.*--at \S+03:00:10/s],
     ['03:04', /did not run.*--at \S+03:01:10.*--at \S+03:08:10/s],
     ['03:11', /ends earlier.*--at \S+03:09:10/s],
-  ])('no look covers %s', async (time, text) => {
+  ])('no snapshot covers %s', async (time, text) => {
     const host = await makeHost().play('oo      oo')
     expect(await host.at(time)).toMatchObject({ exitCode: 3, stdout: expect.stringMatching(text) })
   })
@@ -194,7 +196,7 @@ describe('--at', () => {
     expect(await host.list()).toMatchObject([{ gaps: [{ reason: 'clock' }, { reason: 'pause' }] }])
   })
 
-  test('gives a page, JSON, a saved look and predictions', async () => {
+  test('gives a page, JSON, a saved snapshot and predictions', async () => {
     const host = await makeHost().play('ooosso')
     const [file, page] = ['look.json', 'page.html'].map(name => join(folder.path, name)) as [string, string]
     const { stdout } = await host.at('03:03', '--save', file, '--html', page, '--output', 'json')
@@ -203,7 +205,7 @@ describe('--at', () => {
       causes: [{ rule: 'keepalived-not-running' }],
     })
     for (const path of [file, page])
-      expect(readFileSync(path, 'utf8')).toContain(`look is from ${day} 03:03:10`)
+      expect(readFileSync(path, 'utf8')).toContain(`snapshot is from ${day} 03:03:10`)
     const predict = async (time: string) =>
       (await run(runWhatIf, host.root, '--at', day, time, '--stop', 'lvs1')).exitCode
     expect([await predict('03:01'), await predict('03:03')]).toEqual([0, 2])
@@ -217,7 +219,7 @@ describe('--at', () => {
       night,
       '/srv/post.yaml',
     )
-    expect((await host.at('03:03')).stdout).toMatch(/^mail is UNKNOWN: no look covers/m)
+    expect((await host.at('03:03')).stdout).toMatch(/^mail is UNKNOWN: no snapshot covers/m)
     for (const words of [
       ['--cluster', 'mail'],
       ['--site', '/srv/post.yaml'],
@@ -238,9 +240,9 @@ describe('--history', () => {
   test('lists incidents, downtimes and gaps', async () => {
     const host = await makeHost().play('osossuuoppos     sso')
     expect((await host.ask('--history')).stdout).toMatchInlineSnapshot(`
-      "shop: 4 incidents, besides planned work, in the looks from 2024-03-05 03:00:10 to 2024-03-05 03:19:10
+      "shop: 4 incidents, besides planned work, in the snapshots from 2024-03-05 03:00:10 to 2024-03-05 03:19:10
 
-      2024-03-05 03:01:10 to 03:02:10 (seen by one look)
+      2024-03-05 03:01:10 to 03:02:10 (seen in one snapshot)
         CRITICAL: keepalived on lvs2 is not running
         lvs-checks status --at 2024-03-05T03:01:10
 
@@ -256,19 +258,19 @@ describe('--history', () => {
         planned: keepalived on lvs2 is not running
         lvs-checks status --at 2024-03-05T03:08:10
 
-      2024-03-05 03:11:10 to 03:11:10 or later: no look shows its end
+      2024-03-05 03:11:10 to 03:11:10 or later: no snapshot shows its end
         CRITICAL: keepalived on lvs2 is not running
         lvs-checks status --at 2024-03-05T03:11:10
 
       2024-03-05 03:11:10 to 03:17:10
-        unknown: the monitoring did not run, or could not store its looks
+        unknown: the monitoring did not run, or could not store its snapshots
 
       2024-03-05 03:17:10 or earlier to 03:19:10 (at least 2 min)
         CRITICAL: keepalived on lvs2 is not running
         lvs-checks status --at 2024-03-05T03:17:10
 
       2024-03-05 03:19:10 to now
-        unknown: the monitoring did not run, or could not store its looks
+        unknown: the monitoring did not run, or could not store its snapshots
       "
     `)
   })
@@ -293,10 +295,10 @@ describe('--history', () => {
     host.files.set(third, host.files.get(first) ?? '')
     host.files.set('history.\x1b[2J.json', '{}')
     const { stdout } = await host.ask('--history')
-    expect(stdout).toMatch(/1 incident.*its look is damaged/s)
+    expect(stdout).toMatch(/1 incident.*its snapshot is damaged/s)
     expect(stdout).not.toContain('\x1b')
     expect(await host.at('03:01')).toMatchObject({ exitCode: 3, stdout: expect.stringContaining('damaged') })
-    expect((await host.at('03:02:10')).stdout).toContain('from the look of 03:03:10')
+    expect((await host.at('03:02:10')).stdout).toContain('from the snapshot of 03:03:10')
   })
 })
 

@@ -66,7 +66,7 @@ need('chromium')('the page of --html, in a browser', () => {
     const text = await page.evaluate('document.body.innerText')
     for (const { sentence } of explainAll(broken)) expect(text).toContain(sentence)
     expect(text).toMatch(
-      /Clients are not served.*No reserve.*was stopped.*systemctl start keepalived.*on no director.*d1\nno keepalived/s,
+      /Clients are not served.*No redundancy.*was stopped.*systemctl start keepalived.*on no director.*d1\nno keepalived/s,
     )
     expect(page.requests.filter(url => !url.startsWith('data:'))).toEqual([page.url()])
   })

@@ -23,16 +23,16 @@ function listVerdicts(facts: Snapshot): string[] {
 
 describe('the two verdicts', () => {
   test.each([
-    ['reload', 'OK: Our own requests work', 'OK: Reserve is ready'],
-    ['host-gone', 'OK: Our own requests work', 'WARNING: No reserve'],
-    ['standby-vrrp-stopped', 'OK: Our own requests work', 'WARNING: No reserve'],
-    ['unicast-copied', 'OK: Our own requests work', 'WARNING: No reserve'],
-    ['service-stopped', 'OK: Our own requests work', 'WARNING: Reserve needs attention'],
-    ['config-unreadable', 'neutral: Some clients are not tested', 'UNKNOWN: Reserve: unknown'],
-    ['no-master', 'CRITICAL: Clients are not served', 'neutral: No reserve'],
+    ['reload', 'OK: Test requests succeed', 'OK: Standby is ready'],
+    ['host-gone', 'OK: Test requests succeed', 'WARNING: No redundancy'],
+    ['standby-vrrp-stopped', 'OK: Test requests succeed', 'WARNING: No redundancy'],
+    ['unicast-copied', 'OK: Test requests succeed', 'WARNING: No redundancy'],
+    ['service-stopped', 'OK: Test requests succeed', 'WARNING: Redundancy is reduced'],
+    ['config-unreadable', 'neutral: Some clients are not tested', 'UNKNOWN: Redundancy: unknown'],
+    ['no-master', 'CRITICAL: Clients are not served', 'neutral: No redundancy'],
     ['wrong-page', 'CRITICAL: Some requests fail', 'neutral: Standby is running'],
     ['slow-page', 'WARNING: Clients wait too long', 'neutral: Standby is running'],
-    ['keepalived-killed', 'WARNING: Clients are at risk', 'neutral: No reserve'],
+    ['keepalived-killed', 'WARNING: Clients are at risk', 'neutral: No redundancy'],
   ])('%s has the states of the pager', (name, ...expected) => {
     const facts = recorded(name)
     const { clients, reserve } = boardOf(facts).verdicts
@@ -47,7 +47,7 @@ describe('the two verdicts', () => {
 
     expect(listVerdicts({ ...healthy, problem: { text: 'no site file' } })).toEqual([
       'UNKNOWN: Clients: unknown',
-      'UNKNOWN: Reserve: unknown',
+      'UNKNOWN: Redundancy: unknown',
     ])
     expect(listVerdicts(makeLarge(1))[0]).toBe('neutral: Clients are not tested')
     expect(
@@ -56,7 +56,7 @@ describe('the two verdicts', () => {
         { ...healthy, planned: ['d2'] },
         { ...weak, isLate: true as const },
       ].map(facts => listVerdicts(facts)[1]),
-    ).toEqual(['neutral: No standby', 'neutral: In maintenance', 'neutral: Reserve is not tested'])
+    ).toEqual(['neutral: No standby', 'neutral: In maintenance', 'neutral: Redundancy is not tested'])
   })
 })
 
@@ -71,7 +71,7 @@ test('a healthy page shows its numbers, each single failure, and what has happen
     /3 runs since.*Slowest answer +[\d.]+ m?s.*Certificate +\d+ days.*Last failover +\d+ \w+ ago/s,
   )
   expect(text).toMatch(/lvs1 dies[^\n]*lvs2 takes over within/)
-  expect(text).toMatch(/the VIPs moved to lvs1.*No reserve/s)
+  expect(text).toMatch(/the VIPs moved to lvs1.*No redundancy/s)
 })
 
 test.each([1, 500])(
@@ -157,7 +157,7 @@ test('a terminal draws three directors side by side, and leads the line through 
   └──────────────────────────┐
 ╔════════════════════════╗ ┌─┴──────────────────────┐ ┌────────────────────────┐
 ║ d1  no answer          ║ │ d2  MASTER             │ │ d3  BACKUP             │
-║ CRITICAL, look here    ║ │                        │ │                        │
+║ CRITICAL, cause        ║ │                        │ │                        │
 ╚════════════════════════╝ └─┬──────────────────────┘ └────────────────────────┘
   ┌──────────────────────────┘
 `)

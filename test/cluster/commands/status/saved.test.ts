@@ -31,7 +31,7 @@ const live = (command: typeof runStatus, ...words: string[]) =>
 const saved = (command: typeof runStatus, ...words: string[]) =>
   run(command, onlyFiles, ['--from', file, ...words])
 
-describe('a saved look', () => {
+describe('a saved snapshot', () => {
   test.each([[[]], [['-v']], [['--output', 'prometheus']]])(
     'gives the answer of its run: %j',
     async words => {
@@ -70,7 +70,7 @@ describe('a saved look', () => {
   test('names its moment on a terminal', async () => {
     await live(runStatus, '--save', file)
     expect((await run(runStatus, onlyFiles, ['--from', file], true)).stderr).toMatch(
-      /^This is the answer for \d{4}-/,
+      /^This is the status at \d{4}-/,
     )
   })
 

@@ -84,7 +84,7 @@ need(
   }, 90_000)
   afterAll(() => host[Symbol.asyncDispose]())
 
-  test('a script sees the same user, groups, umask, folder, input, words and environment', async () => {
+  test('a script sees the same user, groups, umask, directory, input, words and environment', async () => {
     const path: string = host.path('/run/out/record')
     const underKeepalived: string = readFileSync(path, 'utf8')
     expect(underKeepalived).toMatch(/^65534\n1\n0177\n\/\n\/dev\/null\n.*two words.*ONLY=for keepalived/s)

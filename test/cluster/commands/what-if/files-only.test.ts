@@ -187,7 +187,7 @@ describe('what-if --files-only', () => {
     expect((await ask('preferences: [chk_haproxy]\n')).exitCode).toBe(0)
   })
 
-  test('JSON has the holders, the seconds and the real servers', async () => {
+  test('JSON has the owners, the seconds and the real servers', async () => {
     const { stdout, exitCode } = await fromFiles(healthy, '--fail', 'lvs1', '--output', 'json')
     expect(JSON.parse(stdout)).toMatchObject({
       verdict: 'safe',

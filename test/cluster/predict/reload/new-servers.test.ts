@@ -63,7 +63,7 @@ describe('without an agent, it cannot tell about', () => {
       `192.0.2.21: TUN --vip ${vip} -p 80`,
     ],
     [
-      'the way back with NAT',
+      'the return path with NAT',
       service(`${vip} 8080`, 'NAT', '192.0.2.21'),
       {},
       `192.0.2.21: NAT --vip ${vip} -p 80 --gateway ${vip}`,
@@ -137,7 +137,7 @@ function reportOf(host: string, checked: CheckedVip, more: Partial<Report> = {})
   }
 }
 
-describe('a saved look', () => {
+describe('a saved snapshot', () => {
   const rise: Change = replace('weight 0', 'weight 1')
   const drained: Scene = { loaded: unweighted, table: tableOf({ 21: [0, 0], 22: [2, 0] }), confirmed: [] }
   const checked: CheckedVip = { method: 'DR', vip, ports: ['80'] }
@@ -162,7 +162,7 @@ describe('a saved look', () => {
   })
 })
 
-describe('the way back with NAT', () => {
+describe('the return path with NAT', () => {
   const nat: CheckedVip = { method: 'NAT', ports: ['80'] }
   const doubt = {
     rule: 'gateway',

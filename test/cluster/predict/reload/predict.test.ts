@@ -373,7 +373,7 @@ describe('new health checks', () => {
     }
   }
 
-  test('run on the director, where a failure hurts clients unless alpha is set', async () => {
+  test('run on the director, where a failure affects clients unless alpha is set', async () => {
     const calls: string[] = []
     expect(listConcerns(await predict({ d1: newServer }, answerBySsh('CRITICAL', calls)))).toEqual([
       'd1 CRITICAL health-check-would-fail',

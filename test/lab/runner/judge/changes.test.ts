@@ -20,7 +20,7 @@ test.each([
   ['on lvs2: lb_kind', undefined],
   ['lvs1 fails\n  lb_kind', undefined],
   ['1\n2\n3\n4\n5\non lvs1: lb_kind', undefined],
-  ['shop is CRITICAL\nlook next on lvs1: Check lb_kind', undefined],
+  ['shop is CRITICAL\nnext step on lvs1: Check lb_kind', undefined],
 ])('finds the change in %j', (output, expected) => {
   expect(findNamingLine(output, harmful)).toBe(expected)
 })

@@ -53,7 +53,7 @@ export function findNamingLine(output: string, change: ChangedSetting): number |
   return (
     listLines(output)
       .slice(0, 5)
-      .findIndex(line => !/^(look |more:)/.test(line) && names(line, change)) + 1 || undefined
+      .findIndex(line => !/^(next step|first step|more:)/.test(line) && names(line, change)) + 1 || undefined
   )
 }
 

@@ -74,7 +74,7 @@ function readHead(output: string): string {
   return /^.*(?:\n {2}\S.*){0,4}/.exec(output)?.[0] ?? ''
 }
 
-const callsServed: RegExp = /\b(?:is|are) (?:still )?served\b|own requests (?:still )?work/
+const callsServed: RegExp = /\b(?:is|are) (?:still )?served\b|[Tt]est requests (?:still )?succeed/
 
 export function* compareWords(
   { firstLine, says = [], never = [] }: Partial<Expected>,

@@ -43,7 +43,7 @@ function enter(pair: Pair, { expect, reader }: Scenario<Pair>, argv: readonly st
       ])
       printed = own.stdout + own.stderr
       if (printed.split('\n')[0] !== showStatus(openSnapshot(own.text)).split('\n')[0])
-        problems.push(`the saved look gives another first line than the built program: ${printed}`)
+        problems.push(`the saved snapshot gives another first line than the built program: ${printed}`)
       // If the fault only hits some requests, any two runs may differ in their state.
       if (
         ofRoot &&
@@ -58,7 +58,7 @@ function enter(pair: Pair, { expect, reader }: Scenario<Pair>, argv: readonly st
 
 /** The rule of the first fault, and the hosts of its advice. */
 function nameCause({ stdout }: Run): string {
-  const [hosts, rule] = [/^(?:fix it|look next)( on [^:]+)?:/m, /lvs-checks explain (.+)/].map(
+  const [hosts, rule] = [/^(?:fix it|next step)( on [^:]+)?:/m, /lvs-checks explain (.+)/].map(
     each => each.exec(stdout)?.[1],
   )
   return `${rule} ${hosts}`

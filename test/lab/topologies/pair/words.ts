@@ -3,7 +3,7 @@ import type { Director } from './configs.ts'
 
 export const nothingListens =
   /(nothing|nobody|no (program|process|socket|service)) (is )?listen|not listen|no listener|(haproxy|nginx)\S* (on d\d )?(is not running|does not run|has (failed|stopped|ended)|failed|is (dead|stopped|down))/i
-export const packetFilter = /packet filter|firewall|nftables|iptables/i
+export const packetFilter = /firewall|firewall|nftables|iptables/i
 export const adverts = /advert|vrrp|protocol 112/i
 
 /** The statement that the proxy of this director has no socket. */
@@ -16,7 +16,7 @@ export function saysNotListening(director: Director): RegExp {
 
 /** The statement that the packet filter of this director stops something. */
 export function saysFiltered(director: Director | 'd[12]' = 'd[12]'): RegExp {
-  return new RegExp(`(packet filter|firewall) (of|on) ${director} (drops|blocks|rejects|refuses|stops)`, 'i')
+  return new RegExp(`(firewall|firewall) (of|on) ${director} (drops|blocks|rejects|refuses|stops)`, 'i')
 }
 
 export const saysSplitBrain = /both (answer for|are MASTER|have|hold)|split.brain/i
@@ -56,7 +56,7 @@ export function saysUp(name: string): RegExp {
 }
 
 export const saysNoBackEnd = /has no (working )?back.?end|all back.?ends (are down|fail|refuse)/i
-export const saysAllIsWell = /Clients are served|Our own requests work|Nothing is broken/
+export const saysAllIsWell = /Clients are served|Test requests succeed|Nothing is broken/
 export const saysCritical = /^shop is CRITICAL/
 export const saysProxyStopped =
   /(haproxy|nginx)\S* (on d\d )?(is not running|does not run|is (dead|stopped))/i

@@ -114,7 +114,7 @@ export function describeResults(results: readonly Result[]): string {
     among.filter(each => each.judgement === judgement).length
   const healthy = results.filter(({ design }) => !design.fault && !design.blindSpot)
   return [
-    `${results.length} events, of which ${results.filter(({ isHurt }) => isHurt).length} have hurt clients`,
+    `${results.length} events, of which ${results.filter(({ isHurt }) => isHurt).length} have affected clients`,
     `${count('right')} right, ${count('false all-clear')} false all-clears, ${count('false alarm')} false alarms, ${count('cannot tell')} cannot tell`,
     `${results.filter(({ design }) => 'proxy' in design).length} with a proxy, ${results.filter(({ design }) => design.blindSpot).length} with a hidden source`,
     `cannot tell in healthy clusters: ${count('cannot tell', healthy)} of ${healthy.length}`,

@@ -100,7 +100,7 @@ export const scenarios: Scenarios<Monitored> = {
   ...failBackEnd(shape, 'web1'),
   ...failBackEnd(shape, 'web2'),
   'content-stopped': {
-    title: 'The application behind the blog and the docs has stopped on both back ends',
+    title: 'The application behind the blog and the docs has stopped on both backends',
     topology,
     cause: onEach(backEnds, `sed -i 's/listen 8083/listen 9083/' ${applications}; systemctl reload nginx`),
     clients: 'fail',

@@ -37,7 +37,7 @@ async function distributeKeys(cluster: Cluster): Promise<void> {
 
 export const shape: BootedShape = {
   folder: import.meta.dirname,
-  title: 'Three control planes of Kubernetes, where each director is also a back end',
+  title: 'Three control planes of Kubernetes, where each director is also a backend',
   hasKubernetes: true,
   hosts: { cp1: plane('192.0.2.11'), cp2: plane('192.0.2.12'), cp3: plane('192.0.2.13') },
   beforeUnits: distributeKeys,

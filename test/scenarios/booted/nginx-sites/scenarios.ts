@@ -132,7 +132,7 @@ export const scenarios: Scenarios<Monitored> = {
   ...failBackEnd(shape, 'web2'),
   ...Object.assign({}, ...deathsOfPorts.map(([name, event]) => failBackEnd(shape, name, event))),
   'wiki-stopped': {
-    title: 'The wiki has stopped on both back ends',
+    title: 'The wiki has stopped on both backends',
     topology,
     cause: onEach(backEnds, movePort(8083, 9083)),
     clients: 'fail',

@@ -11,7 +11,7 @@ const filter = (how: string) =>
 
 /** Each director looks fine on its own. Only a check from outside finds the problem. */
 export const scenario: LvsScenario = {
-  title: 'a packet filter drops VRRP between the directors, and both are MASTER',
+  title: 'a firewall drops VRRP between the directors, and both are MASTER',
   topology: lvs({ watch: roleOfSecond }),
   cause: filter('-I'),
   expect: {

@@ -7,7 +7,7 @@ const refusal = `INPUT -d ${vips.web} -p tcp --dport 80 -j DROP`
 
 /** The health checks still pass: they use the own address of the real server. */
 export const scenario: LvsScenario = {
-  title: 'the packet filter of a real server drops packets to port 80 of the VIP',
+  title: 'the firewall of a real server drops packets to port 80 of the VIP',
   topology: lvs({ watch: { 'real server r1 as root': filterOfR1 } }),
   cause: [{ r1: `iptables -I ${refusal}` }],
   clients: 'fail',

@@ -6,7 +6,7 @@ const refusal = 'INPUT -p tcp --dport 80 -j DROP'
 
 /** The health checks notice it, so clients do not. */
 export const scenario: LvsScenario = {
-  title: 'the packet filter of a real server drops packets to port 80',
+  title: 'the firewall of a real server drops packets to port 80',
   topology: lvs({ watch: { 'real server r1 as root': filterOfR1 } }),
   cause: [{ r1: `iptables -I ${refusal}\nip6tables -I ${refusal}` }],
   clients: 'are served',

@@ -6,7 +6,7 @@ const rule = `INPUT -d ${vips.web} -p icmp --icmp-type echo-request -j DROP`
 
 /** A check that only pings the VIP reports an outage. */
 export const scenario: LvsScenario = {
-  title: 'the packet filter of the active director drops ping to the VIP, but the service works',
+  title: 'the firewall of the active director drops ping to the VIP, but the service works',
   topology: lvs(),
   cause: [{ d1: `iptables -A ${rule}` }],
   clients: 'are served',

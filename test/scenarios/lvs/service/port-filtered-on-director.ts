@@ -6,7 +6,7 @@ const rule = `INPUT -d ${vips.web} -p tcp --dport 80 -j DROP`
 
 /** Packets pass the packet filter before IPVS. The table is complete, the health checks pass, and the VIP answers ping. */
 export const scenario: LvsScenario = {
-  title: 'the packet filter of the active director drops packets to port 80 of the VIP',
+  title: 'the firewall of the active director drops packets to port 80 of the VIP',
   topology: lvs(),
   cause: [{ d1: `iptables -A ${rule}` }],
   clients: 'fail',

@@ -6,7 +6,7 @@ const rule = `PREROUTING -d ${vips.mark} -p tcp --dport ${markPort} -j MARK --se
 
 /** The health checks need no mark. */
 export const scenario: LvsScenario = {
-  title: 'a reload of the packet filter removes the rule that sets a firewall mark',
+  title: 'a reload of the firewall removes the rule that sets a firewall mark',
   topology: lvs({ watch: { 'director d1 as root': filterOfD1 } }),
   cause: [{ d1: `iptables -t mangle -D ${rule}` }],
   clients: 'fail',

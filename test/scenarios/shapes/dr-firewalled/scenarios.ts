@@ -85,7 +85,7 @@ export const scenarios: Scenarios<Monitored> = {
           by: 'web1: check_lvs_realserver',
           state: 'CRITICAL',
           rule: 'firewall',
-          needsRoot: 'only root can read the rules of the packet filter',
+          needsRoot: 'only root can read the rules of the firewall',
         },
       ],
     },

@@ -75,7 +75,7 @@ export const scenarios: Scenarios<Monitored> = {
           by: 'lvs2: check_lvs_realserver',
           state: 'CRITICAL',
           rule: 'vip-not-bound',
-          needsRoot: 'only root can read the rules of the packet filter',
+          needsRoot: 'only root can read the rules of the firewall',
         },
       ],
     },

@@ -68,7 +68,7 @@ function adviseCause(pair: ServerPair): Hint | undefined {
   const { address } = expected.real
   if (health.answersOthers) {
     return [
-      elsewhere(fix(`Allow this director in the packet filter of ${address}`)),
+      elsewhere(fix(`Allow this director in the firewall of ${address}`)),
       inspect('Then test it from here', `ping ${address}`),
     ]
   }
@@ -89,13 +89,13 @@ function adviseCause(pair: ServerPair): Hint | undefined {
     return [
       elsewhere(
         inspect(
-          `Look for a packet filter that drops this port of ${address}. The host is running: it passes another health check`,
+          `Look for a firewall that drops this port of ${address}. The host is running: it passes another health check`,
         ),
       ),
     ]
   if (health.answersArp) {
     return [
-      fix(`${address} is running: allow this director in its packet filter`),
+      fix(`${address} is running: allow this director in its firewall`),
       inspect('Then check its switch port: VLAN, port security'),
     ].map(elsewhere)
   }
@@ -103,7 +103,7 @@ function adviseCause(pair: ServerPair): Hint | undefined {
   if (cause === 'silent') {
     return [
       inspect(`Check whether ${address} is running`, `ping ${address}`),
-      elsewhere(fix('If it is, allow this director in its packet filter')),
+      elsewhere(fix('If it is, allow this director in its firewall')),
     ]
   }
   if (kind !== 'answer' || url === undefined) return hint ?? [adviseInspection(pair)]

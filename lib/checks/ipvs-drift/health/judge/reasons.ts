@@ -156,7 +156,7 @@ export function describeCauses(failed: readonly ServerPair[], all: number, isHos
     const whom = reached.length < names.length ? listPhrases(reached) : plural(names.length, 'it', 'them')
     if (reached.length > 0) return say`${text}, although the other director reaches ${whom}`
     if (!same.every(({ health }) => health?.ignoresPing)) return text
-    return say`${text}, so probably a packet filter or a route blocks ${thisDirector}`
+    return say`${text}, so probably a firewall or a route blocks ${thisDirector}`
   })
 }
 

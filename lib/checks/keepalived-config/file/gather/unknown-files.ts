@@ -70,7 +70,7 @@ function withoutCutBlock(diagnostics: readonly ConfigDiagnostic[]): readonly Con
 
 function toCopy(found: ConfigDiagnostic): ConfigDiagnostic {
   const path = quote(String(found.values?.path))
-  const hint = [fix('Copy the included files too, with their folders')]
+  const hint = [fix('Copy the included files too, with their directories')]
   if (found.rule === 'include-missing') {
     const text = `the copy lacks the included file ${path}: its content is unknown`
     return { ...found, rule: 'include-not-copied', text, hint }

@@ -77,7 +77,7 @@ async function lintProgram(
     return [{ rule: 'script-unseen', text: `${script} was not tested: ${found.text}` }]
   }
   const { type, mode, changeable, direct } = found.value
-  if (type === 'directory') return missing('is a folder')
+  if (type === 'directory') return missing('is a directory')
   if (type === 'other') return missing('is not a regular file')
   if ((mode & 0o111) === 0) {
     const text = `${script} is not executable (mode ${mode.toString(8).padStart(4, '0')})`
@@ -86,7 +86,7 @@ async function lintProgram(
   // keepalived only examines the path of a program that gets the rights of root (check_script_secure() in notify.c).
   const isExamined = async () => (mode & 0o6000) !== 0 || usesRoot()
   if (direct !== undefined && changesOf(version).has('refusesLinkedFolders') && (await isExamined())) {
-    const text = `keepalived does not run the ${script}: a folder in its path is a symbolic link`
+    const text = `keepalived does not run the ${script}: a directory in its path is a symbolic link`
     return [{ rule: 'script-linked-folder', text, hint: [fix(`Write its direct path: ${direct}`)] }]
   }
   const problems = await lintInterpreter(program, found.value, describeFile)
@@ -101,7 +101,7 @@ export function restrictToRoot(program: string, { path }: Changeable): Action {
   const mayBelongToRoot = path === program || /^\/(?:etc|opt|usr)\//.test(path)
   return mayBelongToRoot
     ? runCommand(`chown root:root ${quoteWord(path)} && chmod go-w ${quoteWord(path)}`)
-    : fix('Move it to a folder that only root can change, such as /usr/local/sbin, and write its new path')
+    : fix('Move it to a directory that only root can change, such as /usr/local/sbin, and write its new path')
 }
 
 function explainSearch(program: string, problem: Failure | undefined): HostDiagnostic {

@@ -59,7 +59,7 @@ export async function selectPacketFilter(
   const isEmpty = ruleset.every(({ base, rules }) => !base?.drops && rules.length === 0)
   if (services.length > limits.followedServices && !isEmpty) {
     const text = `keepalived.conf has more than the limit of ${formatCount(limits.followedServices)} services`
-    noteGap(firewallGap('the packet filter for some services'), failure('malformed', text), probes)
+    noteGap(firewallGap('the firewall for some services'), failure('malformed', text), probes)
   }
   const [conntrack, loose, own] = await Promise.all([
     readSysctl(['net', 'ipv4', 'vs', 'conntrack'], probes),

@@ -123,7 +123,7 @@ function reportLoss({ stop, journeys }: Blockade<LostAdvert>, ruleset: Ruleset):
   const [{ direction, loss, isMaster }] = journeys
   const instances = [...new Set(journeys.map(({ instance }) => instance))]
   const forecast = placeholder('forecast', `: ${describeEffect(journeys[0], instances)}`)
-  const text = say`the packet filter drops ${describeAdverts(journeys)}${describeRule(stop)}${forecast}`
+  const text = say`the firewall drops ${describeAdverts(journeys)}${describeRule(stop)}${forecast}`
   const facts = {
     about: { instances },
     clients: 'nothing yet',

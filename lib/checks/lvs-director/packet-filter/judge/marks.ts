@@ -61,7 +61,7 @@ function findMissing({ marks = [], services: all }: PacketFilterFacts, vips: rea
   const replaced = marks.flatMap(each => {
     const { mark, replaced: end } = each
     if (end === undefined) return []
-    const text = `a rule of the packet filter replaces mark ${mark} with ${end.mark}: virtual server fwmark ${mark} gets no packets (${end.rule})`
+    const text = `a rule of the firewall replaces mark ${mark} with ${end.mark}: virtual server fwmark ${mark} gets no packets (${end.rule})`
     const action = keepFilterRule(
       fix(
         'Give this rule a mask or another place, or remove it',
@@ -73,18 +73,18 @@ function findMissing({ marks = [], services: all }: PacketFilterFacts, vips: rea
   const misplaced = marks.flatMap(each => {
     const { mark, foreign, refused, checked } = each
     if (foreign !== undefined) {
-      const text = say`the packet filter sets mark ${mark} only for the ${foreign}, which ${thisHost} does not have`
+      const text = say`the firewall sets mark ${mark} only for the ${foreign}, which ${thisHost} does not have`
       return describe([each], text, { onlyFor: foreign }, hintToMark(each))
     }
     if (refused === undefined) return []
-    const text = `the packet filter sets mark ${mark} for port ${refused}, which real servers refuse, but health checks use port ${checked}`
+    const text = `the firewall sets mark ${mark} for port ${refused}, which real servers refuse, but health checks use port ${checked}`
     return describe([each], text, { port: refused, checkedPort: checked }, hintToMark(each))
   })
   const missing = marks.filter(({ isSet }) => !isSet)
   if (missing.length === 0) return [...replaced, ...misplaced]
   const names = missing.map(({ mark, family }) => `fwmark ${mark}${family === 6 ? ' (IPv6)' : ''}`)
   const numbers = [...new Set(missing.map(({ mark }) => String(mark)))]
-  const text = `no rule of the packet filter sets ${plural(numbers.length, 'mark', 'marks')} ${joinWords(numbers)}: virtual ${plural(names.length, 'server', 'servers')} ${withVerb(names, 'gets', 'get')} no packets`
+  const text = `no rule of the firewall sets ${plural(numbers.length, 'mark', 'marks')} ${joinWords(numbers)}: virtual ${plural(names.length, 'server', 'servers')} ${withVerb(names, 'gets', 'get')} no packets`
   return [describe(missing, text, {}, hintToMark(...missing)), ...replaced, ...misplaced]
 }
 
@@ -111,7 +111,7 @@ function findWide(
     const removal = removalOf(chain, rule)
     return {
       rule: 'firewall-refuses',
-      text: `the packet filter also sets mark ${mark} for ${joinWords(endpoints, 3)}, so IPVS sends these clients to the real servers of fwmark ${mark}`,
+      text: `the firewall also sets mark ${mark} for ${joinWords(endpoints, 3)}, so IPVS sends these clients to the real servers of fwmark ${mark}`,
       about: joinAbout(own.map(aboutService)),
       values: { mark },
       actions: [

@@ -69,8 +69,8 @@ export function judgePacketFilter(view: DirectorView): Finding[] {
   const details = [describePacketFilter(firewall)]
   const passing =
     view.expected?.virtualServers === 0 && view.expected.otherServers === undefined
-      ? 'no rule of the packet filter stops all adverts'
-      : 'the packet filter lets clients pass'
+      ? 'no rule of the firewall stops all adverts'
+      : 'the firewall lets clients pass'
   return found.length > 0 ? found : [state('OK', passing, { details })]
 }
 
@@ -106,7 +106,7 @@ function describeBlockade(
   const servers = listHosts(realServers)
   if (clients.length === 0) {
     const direction = shown.kind === 'check' ? 'to' : 'from'
-    const text = say`the packet filter drops ${shown.packet.protocol === 'icmpv6' ? 'neighbour discovery' : 'packets'} ${direction} ${servers}${describeRule(stop)}: health checks fail`
+    const text = say`the firewall drops ${shown.packet.protocol === 'icmpv6' ? 'neighbour discovery' : 'packets'} ${direction} ${servers}${describeRule(stop)}: health checks fail`
     return report('real-server-filtered', text, { ...facts, about: { realServers } })
   }
   const services = nameServices(clients)
@@ -114,14 +114,14 @@ function describeBlockade(
   const isServing = isActive(clients, view)
   if (shown.kind === 'error') {
     const forecast = `: clients of ${services} never learn that large packets do not fit into the tunnel`
-    const text = say`the packet filter drops ICMP errors of ${thisHost}${describeRule(stop)}${placeholder('forecast', forecast)}`
+    const text = say`the firewall drops ICMP errors of ${thisHost}${describeRule(stop)}${placeholder('forecast', forecast)}`
     const impact = isServing ? 'some fail' : 'nothing yet'
     return report(ruleOfStop(stop), text, { ...facts, about, case: 'for ICMP errors', clients: impact })
   }
   const script = stop.how === 'redirected' ? findAwaitedScript(view) : undefined
   if (script !== undefined) return reportRedirect(services, script)
   const effect = isServing ? 'get no answer' : 'will get no answer after a failover'
-  const text = say`the packet filter ${describeStop(stop, shown, services, servers)}${describeRule(stop)}`
+  const text = say`the firewall ${describeStop(stop, shown, services, servers)}${describeRule(stop)}`
   const impact = stopsAll(clients, view) ? 'all fail' : 'some fail'
   return report(ruleOfStop(stop), stop.how === 'redirected' ? text : say`${text}: they ${effect}`, {
     ...facts,
@@ -134,8 +134,8 @@ function describeBlockade(
 /** A standby that is also a real server accepts its share of the clients with such a rule. */
 function reportRedirect(services: string, { keyword, program }: NotifyScript): Finding {
   const reason: string = `it redirects clients of ${services}, but ${keyword} ${program} may remove that rule`
-  const unchecked = [{ ...firewallGap('the packet filter as MASTER'), reason, actions: [] }]
-  return { ...state('OK', `the packet filter of this standby redirects clients of ${services}`), unchecked }
+  const unchecked = [{ ...firewallGap('the firewall as MASTER'), reason, actions: [] }]
+  return { ...state('OK', `the firewall of this standby redirects clients of ${services}`), unchecked }
 }
 
 function isActive(journeys: readonly DirectorJourney[], view: DirectorView): boolean {
@@ -182,7 +182,7 @@ function judgeCopies({ expected }: DirectorView, ruleset: Ruleset): Finding[] {
   return findBlockades(ruleset, listCopies(expected?.syncDaemon), () => '').map(({ stop, journeys }) => {
     const direction = journeys[0].hooks.includes('input') ? 'in' : 'out'
     const forecast = placeholder('forecast', ': clients will lose them at a failover')
-    const text = say`the packet filter drops the connections that the sync daemon ${direction === 'in' ? 'receives' : 'sends'}${describeRule(stop)}${forecast}`
+    const text = say`the firewall drops the connections that the sync daemon ${direction === 'in' ? 'receives' : 'sends'}${describeRule(stop)}${forecast}`
     return report(ruleOfStop(stop), text, {
       variant: 'sync-daemon',
       case: 'for the sync daemon',

@@ -47,7 +47,7 @@ export function judgeClosing(
     const effect = isServing
       ? 'their connections stay open'
       : 'their connections will stay open after a failover'
-    const text = `the packet filter drops each FIN from clients of ${nameServices(stopped)}${describeRule(stop)}: ${effect}`
+    const text = `the firewall drops each FIN from clients of ${nameServices(stopped)}${describeRule(stop)}: ${effect}`
     return report('firewall-drops-fin', text, {
       about: joinAbout(stopped.map(({ service }) => aboutService(service))),
       values: valuesOfStop(stop),

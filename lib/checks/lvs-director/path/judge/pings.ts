@@ -71,7 +71,7 @@ function judgeLargePackets(view: DirectorView): Finding[] {
     const ofServers = {
       about: { realServers: addressesOf(lost), interfaces: [link] },
       actions: [
-        elsewhere(inspect(`Check the MTU of ${address} and its switch port, and its packet filter`)),
+        elsewhere(inspect(`Check the MTU of ${address} and its switch port, and its firewall`)),
         test,
       ],
     }

@@ -36,7 +36,7 @@ function reportRejections(rejections: Rejections): Finding {
       `the director has rejected ${count(rejected, 'packet')} in ${seconds} s, and only ${count(passed, 'byte')} have passed`,
     ],
     actions: [
-      elsewhere(fix(`Let the packet filters between the director and ${senders} accept ${error}`)),
+      elsewhere(fix(`Let the firewalls between the director and ${senders} accept ${error}`)),
       orElse(elsewhere(fix(`Limit the MSS to ${mss} on each real server`))),
     ],
   })

@@ -94,7 +94,7 @@ function judgeArrival(path: ClientPath): ClientLoss | undefined {
   return {
     rule: 'rp-filter',
     cause: `device ${device}`,
-    text: `${link} drops packets from ${nameClients(path)}: rp_filter is ${effective(rpFilter)}, and the way back leads to ${device}`,
+    text: `${link} drops packets from ${nameClients(path)}: rp_filter is ${effective(rpFilter)}, and the return path leads to ${device}`,
     action:
       path.isNear && removal !== undefined
         ? keepNetwork(

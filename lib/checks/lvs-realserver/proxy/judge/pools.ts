@@ -243,7 +243,7 @@ function reportLoss(loss: Loss, tree: Tree, circumstances: Circumstances): Findi
   const downtime = findDowntime?.(pools[0])
   const causes: string[] = listSuspects(pools[0]).map(each => describeCause(each, pools[0]))
   const dead: Server | undefined = servers.find(each => each.alive === 'no' && !isPaused(each))
-  const text = say`${nameLoss(loss)} no back end on ${thisHost}: ${describeServers(servers)}${doubts[use] ?? ''}`
+  const text = say`${nameLoss(loss)} no backend on ${thisHost}: ${describeServers(servers)}${doubts[use] ?? ''}`
   return report('no-back-end', text, {
     about: {
       ...about,
@@ -310,8 +310,8 @@ function advise({ pools, use }: Loss, dead: Server | undefined, tree: Tree): Act
   const otherwise: Action = hasFollower
     ? askDatabase
     : servers.length === 0
-      ? fix(`Give ${name} a back end. If it has a server-template, look up that name in DNS`)
-      : fix(`End the maintenance of a back end of ${name}, or give it a weight`)
+      ? fix(`Give ${name} a backend. If it has a server-template, look up that name in DNS`)
+      : fix(`End the maintenance of a backend of ${name}, or give it a weight`)
   const first: Action = dead
     ? adviseOnDefect(
         dead,

@@ -40,7 +40,7 @@ function judgeRivals({ name, rivals = [] }: ProgramFacts): Finding[] {
   })
 }
 
-const raiseMaxconn: Action = orElse(fix('Raise their maxconn, or add a back end'))
+const raiseMaxconn: Action = orElse(fix('Raise their maxconn, or add a backend'))
 
 function showConnections([service]: readonly string[]): Action {
   const port: string = service?.split(':').at(-1) ?? ''
@@ -60,7 +60,7 @@ function judgeLimits({ name, pools, full = [] }: ProgramFacts, held: ReadonlySet
     const limit: number = sumOf(serving, each => each.limit ?? 0)
     const reason: string = `${withVerb(listNames(serving), 'has', 'have', 3)} reached the limit of ${count(limit, 'connection')} (maxconn)`
     const text = say`${count(queued, 'request')} ${plural(queued, 'waits', 'wait')} in the queue of ${name} on ${thisHost}: ${reason}`
-    const actions = [elsewhere(inspect(`Find out why the back ends of ${pool} are slow`)), raiseMaxconn]
+    const actions = [elsewhere(inspect(`Find out why the backends of ${pool} are slow`)), raiseMaxconn]
     return report('proxy-full', text, {
       ...describe(describeAbout([{ services }]), { pool, queued, limit }),
       actions,
@@ -90,12 +90,12 @@ function judgeHeadroom({ name, reload, pools, full = [], nearlyFull = [] }: Prog
     const subject = {
       process: say`${name} on ${thisHost} uses ${use} (global maxconn)`,
       frontend: say`the frontend ${part} of ${name} on ${thisHost} uses ${use} (maxconn)`,
-      pool: say`the back ends of ${part} use ${use} that ${name} on ${thisHost} allows (maxconn)`,
+      pool: say`the backends of ${part} use ${use} that ${name} on ${thisHost} allows (maxconn)`,
     }[scope]
     const place: string = scope === 'process' ? 'in the section global' : `of the frontend ${part}`
     const actions =
       scope === 'pool'
-        ? [elsewhere(inspect(`Find out whether the back ends of ${part} are slow`)), raiseMaxconn]
+        ? [elsewhere(inspect(`Find out whether the backends of ${part} are slow`)), raiseMaxconn]
         : [
             showConnections(services),
             fix(`If they are real clients, raise maxconn ${place}, and reload`, reload),

@@ -88,7 +88,7 @@ export function adviseOnDefect(
   // The kernel of the director gives these errors before it sends a packet.
   if (/permission denied|not permitted/.test(defect?.detail ?? '') && failure === 'way')
     return inspect(
-      'The director itself forbids the connection. Check SELinux or AppArmor, its packet filter, and its routing policy',
+      'The director itself forbids the connection. Check SELinux or AppArmor, its firewall, and its routing policy',
       'ip rule',
     )
   if (defect?.kind === 'no role')

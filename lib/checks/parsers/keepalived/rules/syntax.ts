@@ -111,7 +111,7 @@ export const syntaxRules = {
   'include-skipped': {
     state: 'CRITICAL',
     ...losesBlocks,
-    when: 'an included file is executable, a folder or not a regular file',
+    when: 'an included file is executable, a directory or not a regular file',
     silence: silentInclude,
   },
   'include-unreadable': {

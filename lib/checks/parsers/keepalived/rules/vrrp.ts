@@ -178,7 +178,7 @@ export const vrrpRules = {
   },
   'vip-twice': {
     state: 'CRITICAL',
-    breaks: ['holder', 'sole holder'],
+    breaks: ['holder', 'sole owner'],
     when: 'two instances have the same VIP',
     silence:
       'keepalived does not report it: the two instances take the address from each other, and the one that leaves MASTER removes it for both.',

@@ -349,9 +349,9 @@ function describeSkipped({ keyword, mark }: Include, file: SourceFile): Diagnost
     default:
       return {
         rule: 'include-skipped',
-        text: `keepalived skips ${name}, as it is ${file.status === 'directory' ? 'a folder' : 'not a regular file'}: ${effect}`,
+        text: `keepalived skips ${name}, as it is ${file.status === 'directory' ? 'a directory' : 'not a regular file'}: ${effect}`,
         ...facts,
-        hint: [fix('Include files; for a folder write FOLDER/*.conf')],
+        hint: [fix('Include files; for a directory write DIR/*.conf')],
       }
   }
 }

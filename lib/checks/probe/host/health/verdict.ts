@@ -78,7 +78,7 @@ export function failedWith({ kind, text, hint, cause, connection, code = '' }: F
   // Their texts say how long the check waited, which depends on its own deadline.
   if (kind === 'timeout') return { ...failed, cause: 'silent', text: 'no answer' }
   if (cause === 'own-drops')
-    return { ...failed, text: 'this host dropped its own packets (packet filter, or full connection table)' }
+    return { ...failed, text: 'this host dropped its own packets (firewall, or full connection table)' }
   // On an open connection, TLS has refused.
   return kind === 'refused' && connection === undefined ? { ...failed, cause: 'closed-port' } : failed
 }

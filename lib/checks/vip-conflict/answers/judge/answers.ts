@@ -39,7 +39,7 @@ function explainGap({ vip, round, names }: AskedVip): Finding {
   const action = isEarly
     ? fix('Use --arping with the arping of iputils 20190324 or later, or run the check on another host')
     : inspect('Run the check again. If the result is the same, use another version of this program')
-  return report('cannot-ask', `a second holder of ${names} cannot be ruled out: ${reason}`, {
+  return report('cannot-ask', `a second owner of ${names} cannot be ruled out: ${reason}`, {
     values: { failure: 'malformed' },
     actions: [action],
   })

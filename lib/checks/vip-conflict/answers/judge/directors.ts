@@ -43,7 +43,7 @@ function judgeExpected(holder: MacOwner, { facts, options, names }: AskedVip): F
   const name = holder.kind === 'director' ? holder.name : senderOf(holder.mac, facts)
   if (name === owner) return []
   if (name !== undefined) return [explainUnexpected(names, name, owner)]
-  const text = say`the holder of ${names} is unknown, expected ${owner}: all directors use the MAC of ${holder.shown}`
+  const text = say`the owner of ${names} is unknown, expected ${owner}: all directors use the MAC of ${holder.shown}`
   const actions = [
     inspect('Use --listen 4: adverts show their sender'),
     orElse(elsewhere(inspect(`Run on ${owner}`, 'check_lvs_director --role master'))),

@@ -15,6 +15,6 @@ export async function excuseMissingProgram(
   const program: string = familyOf(facts.vip) === 4 ? options.arping : options.ndisc6
   const listed = await probes.readFile(missingProgramsFile, fileLimit)
   if (!listed.ok || !listed.value.toString().split('\n').includes(program)) return facts
-  noteGap('other holders of the VIPs', facts.problem, probes)
+  noteGap('other owners of the VIPs', facts.problem, probes)
   return { ...facts, isExcused: true }
 }

@@ -100,7 +100,7 @@ const findServer = inspect(
   'If the VIP has real servers, add --realserver RIP for each, or --config FILE, to see which one it is',
 )
 const findProcess = inspect(
-  'On the active director, look for an old process of the service, or a back end with an old certificate',
+  'On the active director, look for an old process of the service, or a backend with an old certificate',
 )
 
 /**

@@ -18,7 +18,7 @@ export function inFolderOf<T>(path: string, step: (place: string, folder: number
     const real = readlinkSync(opened)
     if (real !== folder)
       throw new Refusal(`${quotePath(folder)} leads to ${quotePath(real)}`, [
-        fix('Replace the symbolic link by a folder'),
+        fix('Replace the symbolic link by a directory'),
       ])
     return step(`${opened}/${basename(path)}`, descriptor)
   } finally {
@@ -31,7 +31,7 @@ function open(folder: string): number {
     return openSync(folder, constants.O_RDONLY | constants.O_DIRECTORY)
   } catch (error) {
     if (codeOf(error) === 'ENOTDIR')
-      throw new Refusal(`${quotePath(folder)} is not a folder`, [fix('Use another one')])
+      throw new Refusal(`${quotePath(folder)} is not a directory`, [fix('Use another one')])
     throw refuseAfter('open', folder, error)
   }
 }

@@ -121,7 +121,7 @@ function findFolder(folder: string): string {
     throw new Refusal(`${quotePath(folder)} does not exist`, [
       fix('Create it', `mkdir -p ${quoteWord(folder)}`),
     ])
-  if (!stats.isDirectory()) throw new Refusal(`${quotePath(folder)} is not a folder`)
+  if (!stats.isDirectory()) throw new Refusal(`${quotePath(folder)} is not a directory`)
   return realpathSync(folder)
 }
 

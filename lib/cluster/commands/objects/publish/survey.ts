@@ -75,7 +75,7 @@ function compare(
   if (stats === undefined) return { path, stamp, text, mode: file.mode ?? 0o644 }
   if (!stats.isFile())
     throw new Refusal(`${quotePath(path)} is not a regular file`, [
-      fix('Move it away, or use another folder'),
+      fix('Move it away, or use another directory'),
     ])
   const content = readFile(path, sizeLimit)
   if (!content.ok) throw new Refusal(content.text, content.hint)
@@ -100,19 +100,20 @@ function refuseForeign(
   const header = readHeader(old)
   if (header === undefined)
     throw new Refusal(`${name} was not made by lvs-checks objects`, [
-      fix('Move this file away, or use another folder'),
+      fix('Move this file away, or use another directory'),
     ])
   const [was, is] = [ownerOf(header.cluster, header.format), ownerOf(isShared ? undefined : cluster, format)]
   if (header.format === format && header.cluster !== undefined && header.cluster !== cluster)
     throw refuseRenamed(name, header.cluster, cluster)
-  if (was !== is) throw new Refusal(`${name} was made for ${was}, not for ${is}`, [fix('Use another folder')])
+  if (was !== is)
+    throw new Refusal(`${name} was made for ${was}, not for ${is}`, [fix('Use another directory')])
   if (replace || (header.isIntact && header.path === path)) return
   if (header.isIntact)
     throw new Refusal(`${name} is a copy of ${header.path}`, [fix('Replace it: use --replace')])
   throw new Refusal(`${name} was changed by hand`, [
     fix(
       header.isEditable
-        ? 'Use another folder and compare the files, or use --replace'
+        ? 'Use another directory and compare the files, or use --replace'
         : 'Copy your changes to the site file, then use --replace',
     ),
   ])

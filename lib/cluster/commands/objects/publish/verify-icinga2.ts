@@ -49,7 +49,7 @@ export async function verifyIcinga2(candidate: Candidate): Promise<Verification>
     return unverified('Icinga 2 is not configured on this host')
   const realMain = findMain(main)
   const from = dirname(realMain)
-  if (!isBelow(folder, from)) return unverified(`${folder} is not in the configuration folder of ${main}`)
+  if (!isBelow(folder, from)) return unverified(`${folder} is not in the configuration directory of ${main}`)
 
   const defines = constants.flatMap(constant => ['-D', constant])
   const scratch = await makeScratchDirectory(candidate, program, realMain, defines)

@@ -138,8 +138,8 @@ function adviseLongMails(text: string, main: string, { files }: Publication): st
   if (file === undefined) return []
   const edit: string = String.raw`/CONTACTEMAIL/s/\$SERVICEOUTPUT\$/&\\n$LONGSERVICEOUTPUT$/`
   return [
-    'Nagios mails only the first line of an alarm, but the fix often follows below it.',
-    `hint: Let it mail all lines: ${commandLine('sed', '-i', edit, file)}`,
+    'Nagios sends only the first line of an alarm, but the fix often follows below it.',
+    `hint: Let it send all lines: ${commandLine('sed', '-i', edit, file)}`,
   ]
 }
 
@@ -147,7 +147,7 @@ function adviseLongMails(text: string, main: string, { files }: Publication): st
 function adviseInclude(main: string, folder: string): Hint | undefined {
   if (!folder.startsWith(`${realpathSync(dirname(main))}/`)) return undefined
   // The output cannot contain the character for a redirection.
-  return [fix('Let Nagios read this folder', commandLine('sed', '-i', `$a cfg_dir=${folder}`, main))]
+  return [fix('Let Nagios read this directory', commandLine('sed', '-i', `$a cfg_dir=${folder}`, main))]
 }
 
 /** True if this user cannot read or write what Nagios needs, and nothing else is wrong. */

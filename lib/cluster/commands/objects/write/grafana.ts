@@ -107,7 +107,7 @@ function listOverview({ oldest }: Pace): Panel[] {
     const state = `scalar(max(${ofCluster(`lvs_cluster_${question}_state`)}))`
     return fresh(`${words(false)} * ${state} or ${words(true)} * ${remark}`)
   }
-  const verdicts: Meanings = { ...states, [remark]: ['no alarm, no promise', 'blue'] }
+  const verdicts: Meanings = { ...states, [remark]: ['no alarm, not confirmed', 'blue'] }
   const verdict = (question: Question, title: string, description: string): Panel =>
     tile(
       { title, description, size: [9, 5] },
@@ -131,8 +131,8 @@ function listOverview({ oldest }: Pace): Panel[] {
     ),
     verdict(
       'redundancy',
-      'Is there a reserve?',
-      'Blue: nothing alarms, but the checks cannot promise a reserve.',
+      'Is there redundancy?',
+      'Blue: nothing alarms, but the checks cannot confirm redundancy.',
     ),
     tile(
       {
@@ -166,7 +166,11 @@ function listOverview({ oldest }: Pace): Panel[] {
       true,
     ),
     timeline(
-      { title: 'History', description: 'The two questions that alarm. A gap had no checks.', size: [15, 5] },
+      {
+        title: 'History',
+        description: 'The states of Clients and Redundancy. No check ran during a gap.',
+        size: [15, 5],
+      },
       { Clients: `max(${judge('clients')})`, Reserve: `max(${judge('redundancy')})` },
       verdicts,
     ),

@@ -160,7 +160,7 @@ template CheckCommand ${icingaString(name)} {
     var offers = (globals.LvsServeFolder || ${icingaString(runFolder)}) + ${icingaString(`/${offerFolder}`)}
     var latest = { offer = "" }
     var findOffer = function() use(offers, latest) {
-      // Icinga 2.14 crashes if glob fails, even inside try. The dot only exists if Icinga may enter the folder.
+      // Icinga 2.14 crashes if glob fails, even inside try. The dot only exists if Icinga may enter the directory.
       if (!path_exists(offers + "/.")) { return "" }
       var offer = ""
       try { offer = glob(offers + "/*", GlobFile).map(basename).join("") } except { return "" }
@@ -174,7 +174,7 @@ template CheckCommand ${icingaString(name)} {
     vars.ifw_api_username = ${icingaString(icingaUser)}
     vars.ifw_api_password = function() use(latest) { latest.offer }
 
-    // SELinux or a packet filter may keep Icinga from the port. So all commands watch one result at a time.
+    // SELinux or a firewall may keep Icinga from the port. So all commands watch one result at a time.
     // After a failed connection, they run the plugin for an hour, or until the process starts again.
     var canSend = function(offer, result) {
       if (!offer) { return false }

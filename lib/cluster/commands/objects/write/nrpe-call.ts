@@ -16,4 +16,4 @@ export function nrpeCall([check = '', ...options]: readonly string[], folder?: s
 
 /** Explains the lines without a folder. */
 export const aboutPluginFolder =
-  '# Each command finds the plugin folder of its host, on Debian and on Red Hat.\n'
+  '# Each command finds the plugin directory of its host, on Debian and on Red Hat.\n'

@@ -105,7 +105,7 @@ ProtectControlGroups=yes
 ProtectKernelTunables=yes
 PrivateDevices=yes
 NoNewPrivileges=yes
-# For ping, and for the key of ssh and the folder of the collector, which may belong to other users.
+# For ping, and for the key of ssh and the directory of the collector, which may belong to other users.
 CapabilityBoundingSet=CAP_NET_RAW CAP_DAC_OVERRIDE
 AmbientCapabilities=CAP_NET_RAW
 `

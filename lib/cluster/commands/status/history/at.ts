@@ -105,7 +105,7 @@ async function explainSnapshot(
     return describeMissing(
       cluster,
       span,
-      `the look of ${formatTime(period.start)} is damaged: ${snapshot}`,
+      `the snapshot of ${formatTime(period.start)} is damaged: ${snapshot}`,
       [],
     )
   const reach = hasFault(period) ? span.to - span.from : nearby
@@ -119,9 +119,9 @@ async function explainSnapshot(
     (each, at) =>
       each.start < span.to && span.from <= (history.periods[at - 1]?.end ?? 0) && isSetBack(history, at),
   )
-  const others = `. All looks from ${show(period.start)} to ${show(period.end)} had this verdict`
+  const others = `. All snapshots from ${show(period.start)} to ${show(period.end)} had this verdict`
   const notes = [
-    `this look is from ${formatTime(snapshot.ended)}${period.end > period.start ? others : ''}`,
+    `this snapshot is from ${formatTime(snapshot.ended)}${period.end > period.start ? others : ''}`,
     ...(isRepeated ? ['the clock of this host was set back, so this time has occurred twice'] : []),
     ...(incident === undefined
       ? []
@@ -156,10 +156,10 @@ function describeUncovered(cluster: RecordedCluster, span: Span): Snapshot {
         : describeGap(gap ?? 'pause')
   const offer = (side: string, time: number) =>
     lookAt(
-      `See the nearest look ${side} it, of ${formatTime(time, span.from)}`,
+      `See the nearest snapshot ${side} it, of ${formatTime(time, span.from)}`,
       writeCommandAt(cluster, time),
     )
-  return describeMissing(cluster, span, `no look covers ${formatSpan(span)}: ${reason}`, [
+  return describeMissing(cluster, span, `no snapshot covers ${formatSpan(span)}: ${reason}`, [
     ...(before ? [offer('before', before.period.end)] : []),
     ...(after ? [offer('after', after.period.start)] : []),
   ])

@@ -153,17 +153,17 @@ export async function readSnapshot(
             text: `it is empty, unreadable, or longer than the limit of ${formatSize(historyLimits.look)}`,
           }
     if (read.ok && Math.floor(read.value.look.ended) === own) return read.value.look
-    problems.push(read.ok ? 'it contains the look of another time' : read.text)
+    problems.push(read.ok ? 'it contains the snapshot of another time' : read.text)
   }
   return problems[0] ?? ''
 }
 
 export function describeGap(gap: Gap): string {
   if (gap === 'removed')
-    return `the history was full (${historyLimits.looks} looks or ${formatSize(historyLimits.bytes)}), so the looks of this time were removed`
+    return `the history was full (${historyLimits.looks} snapshots or ${formatSize(historyLimits.bytes)}), so the snapshots of this time were removed`
   return gap === 'clock'
     ? 'the clock of this host was set back'
-    : 'the monitoring did not run, or could not store its looks'
+    : 'the monitoring did not run, or could not store its snapshots'
 }
 
 /** `lvs-checks status --at 2026-12-29T03:12:10` */

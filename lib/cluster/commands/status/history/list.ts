@@ -87,7 +87,7 @@ function renderList({ cluster, history, start, end, events, edits }: Listed, sty
     (faults.length === 0 ? 'no incident' : count(faults.length, 'incident')) +
     (planned ? ', besides planned work,' : '')
   return [
-    `${clean(cluster.name)}: ${number} in the looks from ${formatTime(start)} to ${formatTime(end)}${source}`,
+    `${clean(cluster.name)}: ${number} in the snapshots from ${formatTime(start)} to ${formatTime(end)}${source}`,
     ...(hidden === 0 ? [] : [`${count(hidden, 'earlier entry', 'earlier entries')}: use -v`]),
     ...shown.flatMap(each => [
       ...takeEdits(each.start),
@@ -122,10 +122,10 @@ function describeTimes(incident: Incident): string {
   const begin = `${formatTime(start)}${mayBeOlder ? ' or earlier' : ''}`
   const last = formatTime(end, start)
   if (outcome === 'lasts') return `${begin}, and it still lasts at ${last}`
-  if (outcome === 'unknown') return `${begin} to ${last} or later: no look shows its end`
+  if (outcome === 'unknown') return `${begin} to ${last} or later: no snapshot shows its end`
   const length =
     lastSeen === start
-      ? 'seen by one look'
+      ? 'seen in one snapshot'
       : `${mayBeOlder ? 'at least ' : ''}${describeAge((end - start) / 1000)}`
   return `${begin} to ${last} (${length})${outcome === 'replaced' && !isPlanned ? ', then the cause changed' : ''}`
 }
@@ -255,7 +255,7 @@ async function listOccurrences(history: History, period: Period): Promise<Occurr
   const snapshot = await readSnapshot(history, period, period.start)
   if (typeof snapshot === 'string') {
     const isPlanned = period.state === 'PLANNED'
-    const sentence = `the cause is unknown, because its look is damaged: ${snapshot}`
+    const sentence = `the cause is unknown, because its snapshot is damaged: ${snapshot}`
     return [{ key: period.verdict, state: isPlanned ? 'OK' : period.state, isPlanned, sentence }]
   }
   const { cluster, causes, planned, explain } = summarizeCluster(makeCluster(snapshot), false)

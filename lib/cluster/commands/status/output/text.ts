@@ -149,7 +149,7 @@ function listLines(fault: Fault | undefined, status: Status, isVerbose = false):
     ...body.map(each => ({ ...each, text: indent(each.text) })),
     ...traffic,
     ...listStepLines(steps),
-    ...makeLines('remark', isVerbose || brief.length === 0 ? [] : [`follows from it: ${brief.join(' · ')}`]),
+    ...makeLines('remark', isVerbose || brief.length === 0 ? [] : [`effect: ${brief.join(' · ')}`]),
   ]
 }
 

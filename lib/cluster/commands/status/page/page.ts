@@ -132,7 +132,7 @@ function renderFault(cause: Fault, number: number, status: Status): Markup {
 ${lines.map(each => html`<p>${each}</p>`)}
 ${steps.map(step => html`<p><span>${step.label}:</span> ${renderStep(step)}</p>`)}
 ${!details.inquiry?.isWeak && html`<p><span>why, and what not to do:</span> <code>lvs-checks explain ${cause.cause.rule}</code></p>`}
-${follows.length > 0 && html`<p><span>follows from it:</span> ${follows.join(' · ')}</p>`}
+${follows.length > 0 && html`<p><span>effect:</span> ${follows.join(' · ')}</p>`}
 ${evidence.length > 1 && html`<details><summary>what the checks report</summary>${listed.map(each => html`<p>${each}</p>`)}</details>`}</div>`
 }
 

@@ -42,7 +42,7 @@ export function renderTraffic(board: Board, picture: Picture, runs: readonly Run
   const isSparse =
     board.services.length <= max.row &&
     board.services.every(({ servers, websites }) => servers.length <= max.tiles && websites.length === 0)
-  return html`<section class="traffic ${isSparse && 'sparse'}" aria-label="The way of the traffic"><div class="upper"><div class="way">
+  return html`<section class="traffic ${isSparse && 'sparse'}" aria-label="The path of the traffic"><div class="upper"><div class="way">
 <p class="clients">Clients</p>${vips.length > 0 && html`${drawLinks(toVips, 'short')}<ul class="row vips">${vips.map(each => renderVips(each, board))}</ul>`}${otherVips.length > 0 && html`<p class="note">${count(otherVips.length, 'more VIP')}</p>`}
 ${directors.length > 0 && html`${drawLinks(toDirectors)}${renderDirectors(board)}${hasServices && drawLinks(toServices)}`}
 </div>${renderFigures(board, runs)}</div>

@@ -36,11 +36,11 @@ export function renderCause({ verdicts, status }: Board, listed: number = max.ot
     return shorten([reason[0], ...changes, ...describeStay(stay)].join('. '), max.characters)
   }
   const [step] = explainCause(first, status).steps
-  const noun = status.causes.length === 0 ? 'Weakness' : 'Fault'
+  const noun = status.causes.length === 0 ? 'Failover risk' : 'Fault'
   const rest = others.length - listed
   const title = others.length > 0 ? `${noun} 1 of ${others.length + 1}` : noun === 'Fault' ? 'Cause' : noun
   return html`<div class="trouble ${first.state}"><div><h3>${title}</h3><p>${describe(first)}</p></div>
-<div><h3>${step?.label ?? 'look next'}</h3><p>${step ? renderStep(step) : html`<code>lvs-checks explain ${identify(first).rule}</code>`}</p></div>${
+<div><h3>${step?.label ?? 'next step'}</h3><p>${step ? renderStep(step) : html`<code>lvs-checks explain ${identify(first).rule}</code>`}</p></div>${
     listed > 0 &&
     others.length > 0 &&
     html`<ul>${others.slice(0, listed).map((each, at) => html`<li class="${each.state}">${drawIcon(each.state)}<b>${noun} ${at + 2}</b> ${describe(each)}</li>`)}${rest > 0 && html`<li>and ${count(rest, 'more fault')}, in the details below</li>`}</ul>`

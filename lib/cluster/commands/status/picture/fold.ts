@@ -211,8 +211,8 @@ function urgencyOf(server: ServerRow): number {
   return Number(server.mark?.isCause === true) + Number(isNoteworthy(server))
 }
 
-/** `CRITICAL, look here`, `WARNING, follows from 2` */
+/** `CRITICAL, cause`, `WARNING, effect of 2` */
 export function describeMark({ state, fault, isCause }: FaultMark, faults: number): string {
-  if (faults === 1) return isCause ? `${state}, look here` : `${state}, follows from it`
-  return isCause ? `${state}, fault ${fault}` : `${state}, follows from ${fault}`
+  if (faults === 1) return isCause ? `${state}, cause` : `${state}, effect`
+  return isCause ? `${state}, fault ${fault}` : `${state}, effect of ${fault}`
 }

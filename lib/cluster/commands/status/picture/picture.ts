@@ -54,7 +54,7 @@ function groupVips({ vips, isOneHost }: Cluster, marks: Marks): VipGroup[] {
   const describe = ({ holders, instances, isCertain }: Vip) => {
     if (holders.length > 0) return `on ${joinWords(holders, 2)}`
     if (isOneHost) return instances.size > 0 ? 'not on this host' : ''
-    return isCertain ? 'on no director' : 'holder unknown'
+    return isCertain ? 'on no director' : 'owner unknown'
   }
   const draw = (vip: Vip) => ({
     holder: describe(vip),

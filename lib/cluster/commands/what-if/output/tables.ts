@@ -77,7 +77,7 @@ function describePools(services: readonly ServiceCourse[], left: readonly number
 
 function nameServers(services: readonly ServiceCourse[]): string {
   const [noun = 'real server', other] = new Set(
-    services.map(({ pool }) => (pool === undefined ? 'real server' : 'back end')),
+    services.map(({ pool }) => (pool === undefined ? 'real server' : 'backend')),
   )
   return other === undefined ? noun : 'server'
 }

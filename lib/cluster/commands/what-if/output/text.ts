@@ -115,7 +115,7 @@ function renderConcerns(predictions: readonly Prediction[], style: Style): (read
 function renderActions(actions: readonly Action[], place?: string): string[] {
   const where = (text: string, at: number) => (at === 0 && place !== undefined ? `${text} (${place})` : text)
   const lines = actions.map(({ kind, text, command, isAlternative, isLasting }, at) => {
-    const start = isLasting ? 'to keep it' : isAlternative ? 'or' : kind === 'fix' ? 'fix it' : 'look next'
+    const start = isLasting ? 'to keep it' : isAlternative ? 'or' : kind === 'fix' ? 'fix it' : 'next step'
     const words: string = clean(`${start}: ${where(lowerFirst(text), at)}`)
     return command === undefined ? words : `${words}: ${cleanCommand(command)}`
   })

@@ -46,7 +46,7 @@ function adviseOnHarm(finding: TrafficFinding, all: readonly TrafficFinding[], p
     return [fix('Raise the limit. Behind a CDN or a proxy, count by the address of the real client')]
   if (finding.source === 'handshakes')
     return [
-      inspect(`On ${names}, check the packet filter, and the route back to the clients`),
+      inspect(`On ${names}, check the firewall, and the route back to the clients`),
       inspect(`On ${director}, list the clients that wait (SYN_RECV)`, 'sudo ipvsadm -Lnc'),
     ]
   if (names === '' || (failure === 'proxy' && balancer.proxy)) return [ofProxy]

@@ -123,7 +123,7 @@ function reportLoss(loss: Loss, { findDirector }: Parts): Problem {
       ? [inspect('Check its cable and its switch port, and look for errors and drops', 'ip -s -s link')]
       : [
           inspect('See which peers get the resent segments (retrans)', 'ss -tin'),
-          inspect('Check the switches, the routers and the uplink on the way to them'),
+          inspect('Check the switches, the routers and the uplink on the path to them'),
         ]
   return {
     rule: 'segments-resent',
@@ -179,7 +179,7 @@ function blameServer(loss: Loss, parts: Parts): Problem | undefined {
 
 function blameCommonPath(ofDirector: Problem, losses: readonly Loss[]): Problem {
   const { host } = ofDirector
-  const text: string = 'all real servers resend lost packets, so their common way is the suspect'
+  const text: string = 'all real servers resend lost packets, so the network path that they share is suspect'
   const shares: string[] = losses.map(each => `${describeShare(each)} on ${each.host}`)
   return {
     ...ofDirector,

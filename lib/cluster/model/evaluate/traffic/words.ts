@@ -26,7 +26,7 @@ export function describeHarm(finding: TrafficFinding): string {
   const clients: string = outliers.length > 0 || isOfSomePages(finding) ? 'Some clients' : 'Clients'
   const wait: string = `${describeWait(harm.ms ?? 0)} for ${subject}`
   const isPresent: boolean = isSeenNow(finding)
-  const end: string = `${describeAge(harm.lastSeen)} ago, and no repair is proven`
+  const end: string = `until ${describeAge(harm.lastSeen)} ago, and a recovery is not confirmed`
   if (kind === 'slow') return isPresent ? `${clients} wait ${wait}` : `${clients} waited ${wait} ${end}`
   const time: string = isPresent ? describeWindow(harm.age + harm.seconds) : end
   const have: string = isPresent ? 'have ' : ''
@@ -111,7 +111,7 @@ function describeAnswers(finding: TrafficFinding): string {
     return `${isOfProxy ? `${proxy} breaks` : subject('breaks', 'break')} off the answers, after status ${code}`
   if (Number(code) < 400)
     return `${isOfProxy ? `${proxy} redirects` : subject('redirects', 'redirect')} the clients in a loop (${code})`
-  if (code === 429) return 'A limit of the rate rejects most clients with 429'
+  if (code === 429) return 'A rate limit rejects most clients with 429'
   if (failure === 'proxy')
     return `${isOfProxy ? `${proxy} itself answers` : subject('answers', 'answer')} ${answer}`
   if (failure === 'suspended')

@@ -32,7 +32,7 @@ export function findManner(problem: Problem): Manner | undefined {
   const { rule, place, shows, servers, values } = problem
   if (place !== 'director' || !servers?.size) return undefined
   if (blamesDirector(problem)) return 'way'
-  if (hasTrait(rule, 'of back end')) return values.defect && locateDefect(values.defect)
+  if (hasTrait(rule, 'of backend')) return values.defect && locateDefect(values.defect)
   if ((shows !== 'pool' && shows !== 'member') || values.failure === undefined) return undefined
   const failures: string[] = `${values.failure}`.split(',')
   if (failures.every(each => ofSilence.test(each))) return 'way'

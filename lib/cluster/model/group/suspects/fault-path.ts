@@ -56,7 +56,7 @@ const ofElection: readonly Part[] = [
   'instance',
   'adverts',
   'holder',
-  'sole holder',
+  'sole owner',
   'roles',
   'VIP',
 ]

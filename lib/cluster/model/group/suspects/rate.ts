@@ -170,7 +170,7 @@ function fitsSymptom(difference: OnHosts<SectionDifference>, { fault, way, conte
 }
 
 function isOfAddress({ place, shows, rule }: Problem): boolean {
-  return place === 'VIP' || shows === 'holder' || shows === 'sole holder' || hasTrait(rule, 'silent host')
+  return place === 'VIP' || shows === 'holder' || shows === 'sole owner' || hasTrait(rule, 'silent host')
 }
 
 function runsProxy(host: string, { section }: SectionDifference, { settings }: Context): boolean {

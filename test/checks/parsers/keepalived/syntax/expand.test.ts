@@ -135,7 +135,7 @@ describe('includes', () => {
       ['keepalived.conf', 2],
     ])
   })
-  test('unread files are requested, relative to the folder of the including file', () => {
+  test('unread files are requested, relative to the directory of the including file', () => {
     const inner = { ...sourceFile('/srv/lvs/b.conf', 'include c/*.conf\n') }
     const { wanted } = expand(
       sourcesOf('include b.conf\n@d1 include ${_PWD}/d.conf # x', { 'b.conf': [inner] }),
@@ -160,7 +160,7 @@ describe('includes', () => {
   test.each([
     ['missing', [], ['include-missing keepalived.conf:1:9']],
     ['executable', [sourceFile('b.conf', '', 'executable')], ['include-skipped keepalived.conf:1:9']],
-    ['a folder', [sourceFile('b.conf', '', 'directory')], ['include-skipped keepalived.conf:1:9']],
+    ['a directory', [sourceFile('b.conf', '', 'directory')], ['include-skipped keepalived.conf:1:9']],
     ['unreadable', [sourceFile('b.conf', '', 'unreadable')], ['include-unreadable keepalived.conf:1:9']],
     ['itself', [sourceFile('keepalived.conf', 'x')], ['include-cycle keepalived.conf:1:9']],
     ['a FIFO', [sourceFile('b.conf', '', 'irregular')], ['include-skipped keepalived.conf:1:9']],

@@ -24,7 +24,7 @@ const cases = [
     letters: ['r', 'm', 'w', 'b', 'a'],
   },
   {
-    what: 'a folder',
+    what: 'a directory',
     pattern: 'a',
     files: [sourceFile('a', '', 'directory')],
     letters: ['r', 'm', 'w', 'b', 'a'],

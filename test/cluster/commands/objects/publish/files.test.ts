@@ -43,7 +43,7 @@ describe('the first run', () => {
     expect(contentOf(folder.path)).toEqual({})
   })
 
-  test('is refused if the folder does not exist', () => {
+  test('is refused if the directory does not exist', () => {
     const [refusal] = previewPublication(publicationOf('/no/such/folder', files)).refused
     expect(formatHint(refusal?.hint)).toContain('mkdir -p /no/such/folder')
   })
@@ -123,7 +123,7 @@ describe('no file changes if', () => {
       unlinkSync(path)
       symlinkSync('nowhere', path)
     },
-    'the file is a folder': path => {
+    'the file is a directory': path => {
       unlinkSync(path)
       mkdirSync(path)
     },
@@ -132,7 +132,7 @@ describe('no file changes if', () => {
       execFileSync('mkfifo', [path])
     },
     'the file is a copy of another one': (path, folder) => copyFileSync(join(folder, 'sub/b.cfg'), path),
-    'its folder is a link': (_path, folder) => {
+    'its directory is a link': (_path, folder) => {
       renameSync(join(folder, 'sub'), join(folder, 'other'))
       symlinkSync('other', join(folder, 'sub'))
     },
@@ -143,7 +143,7 @@ describe('no file changes if', () => {
     spoil(join(folder.path, 'a.cfg'), folder.path)
     const before = contentOf(folder.path)
     const next = publicationOf(folder.path, { 'new.cfg': '', 'sub/b.cfg': '# new\n', 'a.cfg': '# new\n' })
-    const name = title.startsWith('its folder') ? 'sub' : 'a.cfg'
+    const name = title.startsWith('its directory') ? 'sub' : 'a.cfg'
     for (const report of [previewPublication(next), await run(next)]) {
       expect(report).toMatchObject({ written: [], removed: [], refused: [{}] })
       expect(report.refused[0]?.message).toContain(`'${folder.path}/${name}'`)

@@ -38,7 +38,7 @@ need('icinga2', 'root')('Icinga 2 verifies the new files', () => {
     expect([exitCode, /Instantiated (\d+) Hosts/.exec(stdout)?.[1]]).toEqual([0, '3'])
   })
 
-  test('if an earlier run has written the same objects to another folder, the command that removes them is shown', async () => {
+  test('if an earlier run has written the same objects to another directory, the command that removes them is shown', async () => {
     using icinga = makeIcinga()
     const folder = join(icinga.path, 'conf.d')
     await run({ ...icingaFiles(icinga, { 'web.conf': host('director1') }), folder })
@@ -174,7 +174,7 @@ need('icinga2', 'root')('Icinga 2 verifies the new files', () => {
   })
 })
 
-need('icinga2', 'root')('links in the configuration folder', () => {
+need('icinga2', 'root')('links in the configuration directory', () => {
   test('lead to the new files', async () => {
     using icinga = makeIcinga()
     symlinkSync('../generated', join(icinga.path, 'conf.d/generated'))
@@ -186,7 +186,7 @@ need('icinga2', 'root')('links in the configuration folder', () => {
     expect(report.refused).toHaveLength(1)
   })
 
-  test('do not change if they are broken or lead to another folder', async () => {
+  test('do not change if they are broken or lead to another directory', async () => {
     using icinga = makeIcinga()
     using other = makeFolder()
     chmodSync(other.path, 0o755)

@@ -3,7 +3,7 @@ import { makeFolder } from '../../../../support/temporary.ts'
 import { icingaFiles, makeIcinga } from './icinga-folder.ts'
 import { run } from './support.ts'
 
-describe('if Icinga 2 does not read the folder', () => {
+describe('if Icinga 2 does not read the directory', () => {
   test('the files are written, with the command to verify them', async () => {
     using icinga = makeIcinga()
     using other = makeFolder()

@@ -175,7 +175,7 @@ need('nagios4', 'root')('Nagios verifies the new files', () => {
 })
 
 need('nagios4', 'root')('the copy of nagios.cfg', () => {
-  test('includes linked files and folders, but no hidden files', async () => {
+  test('includes linked files and directories, but no hidden files', async () => {
     using live = makeNagios()
     mkdirSync(join(live.path, 'other/deep'), { recursive: true })
     writeFileSync(join(live.path, 'other/linked'), host('linked') + service('a', 'linked'))
@@ -201,7 +201,7 @@ need('nagios4', 'root')('the copy of nagios.cfg', () => {
     expect((await run(broken)).refused).toHaveLength(1)
   })
 
-  test('follows a link to the folder', async () => {
+  test('follows a link to the directory', async () => {
     using live = makeNagios()
     renameSync(live.folder, join(live.path, 'real.d'))
     symlinkSync('real.d', live.folder)

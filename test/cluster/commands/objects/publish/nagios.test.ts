@@ -4,7 +4,7 @@ import type { PublishSettings } from '../../../../../lib/cluster/commands/object
 import { formatHint } from '../../../../../lib/plugin/result/action.ts'
 import { contentOf, type LiveNagios, makeNagios, nagiosFilesOf, ownTemporary, run } from './support.ts'
 
-describe('if Nagios does not read the folder', () => {
+describe('if Nagios does not read the directory', () => {
   const publish = (live: LiveNagios, settings: PublishSettings, main?: string) =>
     run({ ...nagiosFilesOf(live, { 'web.cfg': 'nonsense' }), main: main ?? live.main }, settings)
 
@@ -19,7 +19,7 @@ describe('if Nagios does not read the folder', () => {
       verification: {
         kind: 'unverified',
         command: expect.stringContaining(`/bin/true -v ${main}`),
-        hint: [fix('Let Nagios read this folder', `sed -i '$a cfg_dir=${live.folder}' ${main}`)],
+        hint: [fix('Let Nagios read this directory', `sed -i '$a cfg_dir=${live.folder}' ${main}`)],
       },
     })
   })

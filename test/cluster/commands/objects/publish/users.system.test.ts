@@ -43,7 +43,7 @@ need(
   'nagios4',
   'icinga2',
 )('a user who is neither root nor that of the monitoring system', () => {
-  test('lets Nagios verify files in a folder of this user', async () => {
+  test('lets Nagios verify files in a directory of this user', async () => {
     using live = makeNagios()
     mkdirSync(join(live.path, 'results'))
     chownSync(join(live.path, 'results'), 65_534, 65_534)
@@ -66,7 +66,7 @@ need(
     expect(command).toContain(`nagios4 -v ${live.main}`)
   })
 
-  test('lets Icinga 2 verify files in a folder of this user', async () => {
+  test('lets Icinga 2 verify files in a directory of this user', async () => {
     using icinga = makeIcinga()
     for (const name of ['', 'conf.d']) chownSync(join(icinga.path, name), 65_534, 65_534)
     const text = 'object Host "director1" { check_command = "dummy" }\n'
@@ -108,10 +108,10 @@ need(
   })
 })
 
-need('root')('root, in a folder of another user', () => {
+need('root')('root, in a directory of another user', () => {
   const owner = 65_534
 
-  test('gives that user the new files and folders', async () => {
+  test('gives that user the new files and directories', async () => {
     using folder = makeFolder()
     chownSync(folder.path, owner, owner)
     await run(publicationOf(folder.path, { 'sub/a.cfg': '' }))
@@ -121,7 +121,7 @@ need('root')('root, in a folder of another user', () => {
     }
   })
 
-  test('does not leave the folder if that user puts a link in its place', () => {
+  test('does not leave the directory if that user puts a link in its place', () => {
     using folder = makeFolder()
     const [ours, moved, elsewhere] = ['ours', 'moved', 'elsewhere'].map(name => join(folder.path, name))
     for (const path of [ours, elsewhere]) mkdirSync(path ?? '')

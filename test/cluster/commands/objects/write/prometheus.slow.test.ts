@@ -172,7 +172,7 @@ need('prometheus', 'exporter')('a Prometheus that scrapes node_exporter', () => 
     expect(
       ['stopped', 'weak', 'unreadable'].map(name => listFiring(name)[0]?.annotations.description),
     ).toEqual([
-      `No reserve. Cause: keepalived-not-running on d1. ${next}`,
+      `No redundancy. Cause: keepalived-not-running on d1. ${next}`,
       `Failover is not safe. Not safe: vip-would-stay on d1. ${next}`,
       expect.stringContaining('Error: cannot read shop.yaml: no such file. '),
     ])
@@ -208,14 +208,14 @@ need('prometheus', 'exporter')('a Prometheus that scrapes node_exporter', () => 
   })
 
   test.each([
-    ['healthy', 'Our own requests work 0', 'Reserve is ready 0', 'nothing is broken 0'],
-    ['stopped', 'Our own requests work 0', 'No reserve 1', 'd1 keepalived-not-running 2'],
-    ['planned', 'Our own requests work 0', 'In maintenance -1', 'd1 in maintenance -1'],
-    ['outage', 'Clients are not served 2', 'No reserve -1', expect.stringMatching(/ 2$/)],
+    ['healthy', 'Test requests succeed 0', 'Standby is ready 0', 'nothing is broken 0'],
+    ['stopped', 'Test requests succeed 0', 'No redundancy 1', 'd1 keepalived-not-running 2'],
+    ['planned', 'Test requests succeed 0', 'In maintenance -1', 'd1 in maintenance -1'],
+    ['outage', 'Clients are not served 2', 'No redundancy -1', expect.stringMatching(/ 2$/)],
     ['stale', 'No current data 3', 'No current data 3', undefined],
   ])('the top of the dashboard in the scene %s', async (name, clients, reserve, cause) => {
     expect(await show('Are clients served?', name)).toEqual([clients])
-    expect(await show('Is there a reserve?', name)).toEqual([reserve])
+    expect(await show('Is there redundancy?', name)).toEqual([reserve])
     expect((await show('Causes', name))[0]).toEqual(cause)
   })
 

@@ -39,7 +39,7 @@ test('a host in systems must exist', () => {
   )
 })
 
-test('each director and real server has a file of commands, with the folder of the site file', () => {
+test('each director and real server has a file of commands, with the directory of the site file', () => {
   const files = filesOf('nrpe', 'cluster: shop\nnrpe: { plugins: /opt/lvs }')
   expect([...files.keys()].slice(0, 3)).toEqual(['d1.cfg', 'd2.cfg', 'shop-rs-192.0.2.21.cfg'])
   for (const text of files.values())

@@ -15,7 +15,7 @@ function share(yaml: string) {
   return { plan, clients, redundancy }
 }
 
-test('by default, only Clients looks, and Redundancy reads its look every 20 s', () => {
+test('by default, only Clients looks, and Redundancy reads its snapshot every 20 s', () => {
   const { plan, clients, redundancy } = share('transport: ssh')
   expect(clients).toMatchObject({
     shared: { seconds: 70, isNew: true },
@@ -62,7 +62,7 @@ test('Redundancy alarms no later than with looks of its own, at each pace and ea
   )
 })
 
-test('with share: false, each service keeps its own look and its pace', () => {
+test('with share: false, each service keeps its own snapshot and its pace', () => {
   const { plan, redundancy } = share('share: false')
   expect(JSON.stringify(plan)).not.toContain('"shared"')
   expect(redundancy).toMatchObject({ interval: 60, retry: 20 })
